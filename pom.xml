@@ -34,6 +34,8 @@
     <google-java-format.version>1.35.0</google-java-format.version>
     <!-- Words given to the test JVM, so that a test part can add its own. -->
     <test.jvm.arguments/>
+    <!-- Most tests end before Java's slower second compiler has paid off. Parts that compute say 4. -->
+    <test.compiler.level>1</test.compiler.level>
     <!-- So many test classes of a part run side by side, each in a JVM of its own. With more than one
          the tests are looked for in Maven's JVM, which must be as new as they are: `make unit`. -->
     <test.processes>1</test.processes>
@@ -122,7 +124,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC ${test.jvm.arguments}</argLine>
+            <argLine>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler.level} ${test.jvm.arguments}</argLine>
             <forkCount>${test.processes}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>

@@ -10,6 +10,7 @@
   <name>lab: real daemons on hosts made of namespaces</name>
 
   <properties>
+    <test.compiler.level>4</test.compiler.level>
     <!-- Acceptance tests need target/safekit and minutes: `make lab` runs them. -->
     <excludedGroups>lab</excludedGroups>
     <test.jvm.arguments>--enable-native-access=safekit.lab</test.jvm.arguments>

@@ -10,6 +10,8 @@
   <name>linux: every native or privileged act</name>
 
   <properties>
+    <!-- Only the second compiler makes native calls free of allocations, which BootTest checks. -->
+    <test.compiler.level>4</test.compiler.level>
     <test.jvm.arguments>--enable-native-access=safekit.linux</test.jvm.arguments>
   </properties>
 </project>

@@ -9,6 +9,10 @@
   <artifactId>safekit-replication</artifactId>
   <name>replication: directories kept equal on two nodes</name>
 
+  <properties>
+    <test.compiler.level>4</test.compiler.level>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.github.safekit-linux</groupId>

@@ -9,6 +9,10 @@
   <artifactId>safekit-sim</artifactId>
   <name>sim: seeded simulation of the core</name>
 
+  <properties>
+    <test.compiler.level>4</test.compiler.level>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.github.safekit-linux</groupId>
