@@ -25,6 +25,7 @@ module safekit.core {
     exports safekit.core.config.module.service;
     exports safekit.core.config.xml;
     exports safekit.core.config;
+    exports safekit.core.delivery;
     exports safekit.core.failover;
     exports safekit.core.farm;
     exports safekit.core.generation;
@@ -37,6 +38,7 @@ module safekit.core {
     exports safekit.core.replication;
     exports safekit.core.script;
     exports safekit.core.status;
+    exports safekit.core.upgrade;
     exports safekit.core.why;
     exports safekit.core.wire;
 }

@@ -41,7 +41,12 @@ final class Client {
     private final Path socket;
     private final LocalDecoder decoder = new LocalDecoder();
     private final ByteBuffer piece = ByteBuffer.allocate(65_536);
-    private volatile boolean listens;
+
+    /**
+     * Whether the last attempt to connect has failed. On a busy machine the first one takes
+     * seconds.
+     */
+    private volatile boolean absent;
 
     Client(Path socket) {
         this.socket = socket;
@@ -61,22 +66,48 @@ final class Client {
      * not run or hangs.
      */
     int ask(Request request) throws IOException, NotRunning, InterruptedException {
+        return ask(request, new FileOutputStream(FileDescriptor.out));
+    }
+
+    /** Does the same, and writes what the command prints to {@code out}. */
+    int ask(Request request, OutputStream out)
+            throws IOException, NotRunning, InterruptedException {
         var taken = new FutureTask<>(() -> taken(request));
         Thread.ofPlatform().daemon().start(taken);
+        OutputStream err = new FileOutputStream(FileDescriptor.err);
         try (SocketChannel channel = await(taken)) {
-            return answer(channel);
+            return answer(
+                    channel, output -> (output.stream() == 1 ? out : err).write(output.bytes()));
         } catch (BadLocalMessage e) {
             throw new IOException(e.getMessage(), e);
         }
     }
 
-    private int answer(SocketChannel channel) throws IOException, BadLocalMessage {
-        OutputStream out = new FileOutputStream(FileDescriptor.out);
-        OutputStream err = new FileOutputStream(FileDescriptor.err);
+    /** Takes what safeadmin says. */
+    @FunctionalInterface
+    interface Sink {
+        void accept(Output output) throws IOException;
+    }
+
+    /** Sends the request to a safeadmin that runs at this moment, and returns the exit code. */
+    int askNow(Request request, Sink sink) throws IOException, NotRunning {
+        SocketChannel channel = connect();
+        if (channel == null) {
+            throw new NotRunning();
+        }
+        try (channel) {
+            send(channel, request);
+            return answer(channel, sink);
+        } catch (BadLocalMessage e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private int answer(SocketChannel channel, Sink sink) throws IOException, BadLocalMessage {
         while (true) {
             LocalMessage message = decoder.next();
             switch (message) {
-                case Output output -> (output.stream() == 1 ? out : err).write(output.bytes());
+                case Output output -> sink.accept(output);
                 case Exit exit -> {
                     return exit.code();
                 }
@@ -101,7 +132,7 @@ final class Client {
                 try {
                     return taken.get(1, TimeUnit.SECONDS);
                 } catch (TimeoutException e) {
-                    int end = listens ? shown : text.length() - left;
+                    int end = absent ? text.length() - left : shown;
                     out.print(text.substring(shown, end));
                     out.flush();
                     shown = end;
@@ -123,18 +154,24 @@ final class Client {
     /** Opens a channel on which safeadmin has begun to answer. Waits for that without a limit. */
     private SocketChannel taken(Request request)
             throws IOException, BadLocalMessage, InterruptedException {
-        ByteBuffer bytes = LocalCodec.encode(request);
         SocketChannel channel = connect();
         while (channel == null) {
+            absent = true;
             Thread.sleep(RETRY_MILLIS);
             channel = connect();
         }
-        listens = true;
+        absent = false;
+        send(channel, request);
+        read(channel);
+        return channel;
+    }
+
+    private static void send(SocketChannel channel, Request request)
+            throws IOException, BadLocalMessage {
+        ByteBuffer bytes = LocalCodec.encode(request);
         while (bytes.hasRemaining()) {
             channel.write(bytes);
         }
-        read(channel);
-        return channel;
     }
 
     private void read(SocketChannel channel) throws IOException {

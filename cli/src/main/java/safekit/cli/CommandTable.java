@@ -107,12 +107,21 @@ final class CommandTable {
                         .word("value", "on|off", true, "on", "off"));
         add(Shape.of("shutdown", "stop all running modules").caller());
         add(
+                Shape.of("upgrade plan", "how all nodes come to the version that is installed")
+                        .flag("--interrupt", "interrupt"));
+        add(
+                Shape.of("upgrade run", "do that, one node after the other")
+                        .flag("--interrupt", "interrupt")
+                        .flag("--yes", "yes"));
+        add(
                 Shape.of("cluster config", "apply the cluster configuration")
                         .word("lock", "lock|unlock", false, "lock", "unlock")
                         .word("file", "file.xml|file.zip", false)
                         .flag("--stop-modules", "stopmodules")
                         .caller());
-        add(Shape.of("cluster invite", "wait for a cluster, and show the code for it"));
+        add(
+                Shape.of("cluster invite", "wait for a cluster, and show the code for it")
+                        .option("-t", "seconds", "seconds", false));
         add(
                 Shape.of("cluster join", "bring a node that waits into the cluster, or make one")
                         .word("address", "address", true)
@@ -143,6 +152,19 @@ final class CommandTable {
                         .flag("-r", "reinstall")
                         .option("-u", "user", "user", false)
                         .word("file", "AM.safe", false));
+        add(
+                Shape.of(
+                                "init",
+                                "make a module on all its nodes, and a cluster before; asks for it")
+                        .optionalModule()
+                        .word("file", "AM.safe", false)
+                        .option("--node", "node", "address", false)
+                        .option("--code", "code", "code", false)
+                        .option("--peer", "peer", "node", false)
+                        .option("--ip", "ip", "address", false)
+                        .option("--directory", "directory", "directory", false)
+                        .option("--services", "services", "service,service", false)
+                        .flag("--yes", "yes"));
         add(Shape.of("module uninstall", "back up and remove a module").module().caller());
         add(Shape.of("module list", "names of the installed modules"));
         add(Shape.of("module listid", "names and ids of the installed modules"));
@@ -165,6 +187,16 @@ final class CommandTable {
                         .word("module", "AM", true));
         add(Shape.of("confcheck", "check the configuration of a module").module());
         add(Shape.of("confinfo", "signatures of the active and current configuration").module());
+        add(Shape.of("confhistory", "the last configurations, with date and author").module());
+        add(
+                Shape.of("confdiff", "what was edited since the active configuration")
+                        .module()
+                        .word("date", "DATE", false));
+        add(
+                Shape.of("confrestore", "edit an earlier configuration again")
+                        .module()
+                        .word("date", "DATE", true)
+                        .caller());
         add(Shape.of("deconfig", "remove the active configuration").module().caller());
     }
 

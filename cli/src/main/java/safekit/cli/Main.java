@@ -1,6 +1,9 @@
 package safekit.cli;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import safekit.core.local.LocalMessage.Request;
+import safekit.core.message.CommandText;
 
 /**
  * The {@code safekit} command. The first two arguments are SAFE and SAFEVAR, as the launcher found
@@ -18,12 +22,16 @@ import safekit.core.local.LocalMessage.Request;
 public final class Main {
     private static final int FAILURE = 1;
     private static final int USAGE = 2;
-    private static final int NOT_RUNNING = 3;
+
+    /** safeadmin does not run, or another node has not answered. */
+    static final int NOT_RUNNING = 3;
+
     private static final int NO_STATE = 255;
+    private static final String UPGRADE = "upgrade ";
 
     /** Commands that expand environment variables of the caller. */
     private static final Set<String> EXPANDING =
-            Set.of("config", "confcheck", "module getports", "-E");
+            Set.of("config", "confcheck", "module getports", "-E", "init");
 
     private Main() {}
 
@@ -33,15 +41,6 @@ public final class Main {
         Path safe = Path.of(words.get(0));
         Path var = Path.of(words.get(1));
         System.exit(run(safe, var, words.subList(2, words.size())));
-    }
-
-    /** The command that starts safeadmin: by systemd, if the product was installed as a package. */
-    private static String start(Path safe) {
-        boolean unit =
-                safe.equals(Path.of("/opt/safekit"))
-                        && Files.exists(Path.of("/run/systemd/system"))
-                        && Files.exists(Path.of("/usr/lib/systemd/system/safeadmin.service"));
-        return unit ? "systemctl start safeadmin" : safe + "/private/bin/safeadmin &";
     }
 
     private static int run(Path safe, Path var, List<String> arguments)
@@ -55,7 +54,10 @@ public final class Main {
         } catch (Client.NotRunning e) {
             System.err.println(e.getMessage());
             if (arguments.getFirst().equals("status")) {
-                System.err.println("Start it on this node: " + start(safe));
+                System.err.println(
+                        "Start it on this node: "
+                                + CommandText.startSafeadmin(
+                                        safe.toString(), path -> Files.exists(Path.of(path))));
             }
             code = NOT_RUNNING;
         } catch (IOException e) {
@@ -99,7 +101,39 @@ public final class Main {
             System.err.println("Error: " + unavailable + " is not available in this version");
             return FAILURE;
         }
-        return new Client(var.resolve("safeadmin.sock")).ask(request(arguments, command));
+        Path socket = var.resolve("safeadmin.sock");
+        Request request = request(arguments, command);
+        if (request.arguments().getFirst().startsWith(UPGRADE)) {
+            return upgrade(socket, request.arguments());
+        }
+        boolean asks =
+                request.arguments().getFirst().equals("init")
+                        && !request.arguments().contains("yes=on")
+                        && !arguments.getFirst().equals("-H");
+        return asks ? new Questions(socket).ask(request) : new Client(socket).ask(request);
+    }
+
+    /** The commands that safeadmin does not carry out, because it restarts meanwhile. */
+    private static int upgrade(Path socket, List<String> words)
+            throws UsageError, IOException, Client.NotRunning {
+        if (words.stream().anyMatch(each -> each.startsWith("nodes="))) {
+            throw new UsageError("upgrade concerns all nodes: give it without -H");
+        }
+        var run =
+                new UpgradeRun(
+                        new ClusterNodes(() -> new Client(socket)),
+                        UpgradeRun.Clock.REAL,
+                        System.out,
+                        System.err,
+                        words.contains("interrupt=on"));
+        if (words.getFirst().equals(UPGRADE + "plan")) {
+            return run.plan();
+        }
+        return run.run(
+                words.contains("yes=on")
+                        ? null
+                        : new BufferedReader(
+                                new InputStreamReader(System.in, Charset.defaultCharset())));
     }
 
     /**

@@ -12,6 +12,7 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** How the classes of all parts are laid out in rooms, which are packages. */
@@ -68,15 +69,7 @@ class RoomsTest {
 
     @Test
     void the_replication_is_used_from_above_only() {
-        for (int i = 1; i < REPLICATION.size(); i++) {
-            noClasses()
-                    .that()
-                    .resideInAPackage(REPLICATION.get(i))
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAnyPackage(REPLICATION.subList(0, i).toArray(String[]::new))
-                    .check(ALL);
-        }
+        areUsedFromAboveOnly(REPLICATION);
         assertThat(ALL.stream().map(JavaClass::getPackageName).distinct())
                 .filteredOn(name -> name.startsWith("safekit.replication"))
                 .containsExactlyInAnyOrderElementsOf(REPLICATION);
@@ -91,5 +84,25 @@ class RoomsTest {
                 .dependOnClassesThat()
                 .resideInAPackage("safekit.node.module")
                 .check(ALL);
+    }
+
+    @Test
+    void the_rooms_of_safeadmin_are_used_from_above_only() {
+        areUsedFromAboveOnly(
+                Stream.of("admin", "command", "table", "supervision", "warden")
+                        .map("safekit.node."::concat)
+                        .toList());
+    }
+
+    private static void areUsedFromAboveOnly(List<String> rooms) {
+        for (int i = 1; i < rooms.size(); i++) {
+            noClasses()
+                    .that()
+                    .resideInAPackage(rooms.get(i))
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(rooms.subList(0, i).toArray(String[]::new))
+                    .check(ALL);
+        }
     }
 }

@@ -342,7 +342,7 @@ public final class ReplicationEngine implements AutoCloseable {
     public void tune(Tuning other) {
         sender.locked(
                 () -> {
-                    settings.tuning().take(other);
+                    settings.tuning().reconfigure(other);
                     sender.put(new Signal.Async(settings.acknowledgeOnReceipt()));
                 });
     }

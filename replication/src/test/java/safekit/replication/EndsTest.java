@@ -2,10 +2,12 @@ package safekit.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -88,6 +90,37 @@ class EndsTest {
                     });
             applied.release(files.get());
         }
+    }
+
+    /** Each reintegration ends with a settle, while the application goes on. */
+    @Test
+    void a_change_is_confirmed_when_only_a_settle_follows_it() throws Exception {
+        try (var pair = new Pair(Host.Options.DISK)) {
+            File file = Files.createFile(pair.primary.directory.resolve("file")).toFile();
+            pair.alone();
+            pair.copy(Meeting.Copy.EVERYTHING);
+            pair.quiesce();
+            pair.primary.replication.reopen();
+            // The change passes. The file's times follow it as the last operation, and are held.
+            var applied = new Semaphore(1);
+            pair.secondary.calls.after("setAttributes", _ -> applied.acquireUninterruptibly());
+            Thread.ofPlatform().daemon().start(() -> assertThat(file.setReadOnly()).isTrue());
+            Host.until(applied::hasQueuedThreads);
+            pair.secondary.replication.settle(2);
+            Host.until(EndsTest::settleWaits);
+            applied.release();
+            Host primary = pair.primary;
+            primary.replication.drain(3, pair.tuple(pair.primaryLogs));
+            Host.until(
+                    () -> primary.heard(Event.Drained.class) || primary.heard(Event.Stalled.class));
+            assertThat(primary.heard(Event.Stalled.class)).isFalse();
+        }
+    }
+
+    private static boolean settleWaits() {
+        return Thread.getAllStackTraces().values().stream()
+                .map(Arrays::toString)
+                .anyMatch(stack -> stack.matches(".*\\.await.*Secondary\\.settled.*"));
     }
 
     private static void made(Pair pair, AtomicInteger files) {

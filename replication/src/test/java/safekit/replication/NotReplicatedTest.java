@@ -234,7 +234,7 @@ class NotReplicatedTest {
     }
 
     @Test
-    void rules_are_those_of_the_specification() throws IOException {
+    void rules_are_those_of_the_manual() throws IOException {
         assertThat(leftOut(rules(".*\\.tmp$", ".*\\.bak$"), "conf/config.tmp")).isTrue();
         assertThat(leftOut(rules(".*\\.tmp$"), "conf/config.tmp.swap")).isFalse();
         assertThat(leftOut(rules(".*\\.tmp$"), "dir.tmp/file")).isTrue();

@@ -24,13 +24,13 @@ final class Snapshots {
     /** Takes a snapshot, or reverts a host to the last one. */
     void acts() {
         if (last == null || draw.oneIn(3)) {
-            take(world.hosts[draw.below(2)]);
+            make(world.hosts[draw.below(2)]);
         } else if (revert() && draw.flip()) {
             world.hosts[draw.below(2)].powerOn();
         }
     }
 
-    void take(Host host) {
+    void make(Host host) {
         boolean external = host.disk.tuple.policy().external();
         if (host.powered() && host.disk.tuple.id() != 0 && !external) {
             world.trace(() -> "N" + host.index + " SNAPSHOT " + Words.of(host.disk.tuple));

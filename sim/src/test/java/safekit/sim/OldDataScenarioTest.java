@@ -45,7 +45,7 @@ class OldDataScenarioTest {
     /** The snapshot is taken of a running pair. Much is written and synced afterwards. */
     private static boolean goesBack(Scenario play, boolean primary, int timing) {
         Host host = primary ? play.prim() : play.second();
-        play.snapshots().take(host);
+        play.snapshots().make(host);
         for (int place = 0; place < 5; place++) {
             play.writes(play.prim(), (timing + place) % Layout.PLACES);
             play.pass(play.pulses(4));
@@ -70,7 +70,7 @@ class OldDataScenarioTest {
         for (int timing = 0; timing < TIMINGS / 4; timing++) {
             var play = new Scenario(timing, List.of());
             Host host = play.prim();
-            play.snapshots().take(host);
+            play.snapshots().make(host);
             play.writes(host, timing);
             play.pass(play.timeouts(2));
             play.second().powerOff();
@@ -121,7 +121,7 @@ class OldDataScenarioTest {
             play.prim().powerOff();
             lost += play.prim().data.memory(place) == written ? 0 : 1;
             play.second().disk.sync();
-            play.snapshots().take(play.second());
+            play.snapshots().make(play.second());
             play.until(() -> alone(play.second()) && play.second().ready());
             play.second().data.fsync();
             assertThat(play.snapshots().revert()).isTrue();

@@ -62,7 +62,7 @@ public final class RuleBook {
      * Replaces the rules. If a rule was true for a while and is also among the new ones, its time
      * goes on.
      */
-    public void take(RuleSet others) {
+    public void reconfigure(RuleSet others) {
         rules = others;
         assignments = others.assignments();
         machine = machine(others);

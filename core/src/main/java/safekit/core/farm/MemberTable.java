@@ -14,6 +14,8 @@ import safekit.core.config.module.service.Mode;
  * @param installed the ids of all installed modules by name, also of those without configuration; a
  *     node of an older version tells none
  * @param conditions the state of each module, as text of {@link safekit.core.status.Condition}
+ * @param editions for each module the number of the last configuration that several nodes got at
+ *     once, as in {@link safekit.core.delivery.Held}
  */
 public record MemberTable(
         Confinfo confinfo,
@@ -21,38 +23,45 @@ public record MemberTable(
         Set<String> behind,
         Map<String, Integer> peers,
         Map<String, Integer> installed,
-        Map<String, String> conditions) {
+        Map<String, String> conditions,
+        Map<String, Long> editions) {
     public MemberTable {
         modules = List.copyOf(modules);
         behind = Set.copyOf(behind);
         peers = Map.copyOf(peers);
         installed = Map.copyOf(installed);
         conditions = Map.copyOf(conditions);
+        editions = Map.copyOf(editions);
     }
 
     /** The table of a node whose running modules all use this cluster configuration. */
     public MemberTable(Confinfo confinfo, List<Module> modules) {
-        this(confinfo, modules, Set.of(), Map.of(), Map.of(), Map.of());
+        this(confinfo, modules, Set.of(), Map.of(), Map.of(), Map.of(), Map.of());
     }
 
     /** The same table with other modules that do not use this cluster configuration yet. */
     public MemberTable behind(Set<String> names) {
-        return new MemberTable(confinfo, modules, names, peers, installed, conditions);
+        return new MemberTable(confinfo, modules, names, peers, installed, conditions, editions);
     }
 
     /** The same table with the other nodes of its mirror modules. */
     public MemberTable peers(Map<String, Integer> known) {
-        return new MemberTable(confinfo, modules, behind, known, installed, conditions);
+        return new MemberTable(confinfo, modules, behind, known, installed, conditions, editions);
     }
 
     /** The same table with the ids of all installed modules. */
     public MemberTable installed(Map<String, Integer> ids) {
-        return new MemberTable(confinfo, modules, behind, peers, ids, conditions);
+        return new MemberTable(confinfo, modules, behind, peers, ids, conditions, editions);
     }
 
     /** The same table with the state of each module. */
     public MemberTable conditions(Map<String, String> now) {
-        return new MemberTable(confinfo, modules, behind, peers, installed, now);
+        return new MemberTable(confinfo, modules, behind, peers, installed, now, editions);
+    }
+
+    /** The same table with the numbers of configurations that several nodes got. */
+    public MemberTable editions(Map<String, Long> numbers) {
+        return new MemberTable(confinfo, modules, behind, peers, installed, conditions, numbers);
     }
 
     /**

@@ -1,5 +1,7 @@
 package safekit.core.message;
 
+import java.util.function.Predicate;
+
 /** Texts that the {@code safekit} command prints itself. */
 public final class CommandText {
     /** The command prints one of the dots per second, all in one line. */
@@ -13,6 +15,20 @@ public final class CommandText {
     public static final String DEVICE_BUSY = "Error: Device or resource busy";
 
     private CommandText() {}
+
+    /**
+     * The command that starts safeadmin: by systemd, if the product was installed as a package.
+     *
+     * @param safe the directory SAFE
+     * @param exists whether there is a file or directory with this path
+     */
+    public static String startSafeadmin(String safe, Predicate<String> exists) {
+        boolean unit =
+                safe.equals("/opt/safekit")
+                        && exists.test("/run/systemd/system")
+                        && exists.test("/usr/lib/systemd/system/safeadmin.service");
+        return unit ? "systemctl start safeadmin" : safe + "/private/bin/safeadmin &";
+    }
 
     /** A text that is no time, or a time that its attribute cannot hold. */
     public static String invalidTime(String value, String attribute, String unit) {

@@ -201,6 +201,19 @@ public enum Message {
                     + " first. Then on the server whose data shall go on: safekit stop -m <module>,"
                     + " safekit prim -m <module> (primforce where the disk went back). Then on the"
                     + " other one: safekit stop -m <module>, safekit second fullsync -m <module>"),
+    /** A split brain ended with a stop of both nodes. */
+    BOTH_SERVED_ALONE(
+            958,
+            E,
+            "rfsplug",
+            "This server and <node> have both served alone and were stopped before they met, so neither"
+                    + " serves by itself. On the server whose data shall go on: safekit stop -m <module>,"
+                    + " safekit prim -m <module>. What only the other one has goes to its quarantine"),
+    COPY_BROKE_OFF(
+            959,
+            E,
+            "reintegre",
+            "The copy from <node> broke off: <reason>. It begins again by itself when that server serves"),
 
     EXTERNAL_IMPOSSIBLE(
             950, E, "reintegre", "External synchronization cannot be applied: <reason>"),

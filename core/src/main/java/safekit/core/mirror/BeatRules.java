@@ -145,7 +145,7 @@ final class BeatRules {
             return;
         }
         if (!sameProcess && beat.receiver() && s.grant && sameId) {
-            SecondRules.take(
+            SecondRules.takeOver(
                     move, Message.ALONE_NO_HEARTBEAT, "the primary started again as receiver");
             return;
         }
@@ -209,7 +209,11 @@ final class BeatRules {
         }
         boolean other = beat.incarnation() != s.peerIncarnation;
         boolean engaged = beat.phase() == Phase.RECEIVING || beat.phase() == Phase.SECONDARY;
-        boolean slow = s.running - s.progressAt > s.settings.joinRetryNanos();
+        // The receiver goes on asking until it has read that the copy begins, and that message
+        // waits for this node's disk.
+        boolean opens = s.reintegration == MirrorState.Reintegration.OPENED;
+        long patience = opens ? s.settings.timeoutNanos() : s.settings.joinRetryNanos();
+        boolean slow = s.running - s.progressAt > patience;
         if (other || (!engaged && slow)) {
             SendRules.loseReceiver(move, "it is " + beat.phase());
         }
@@ -229,7 +233,7 @@ final class BeatRules {
                 if (sameId && s.grant) {
                     var message =
                             s.accepted ? Message.ALONE_REMOTE_STOP : Message.ALONE_NO_HEARTBEAT;
-                    SecondRules.take(move, message, "the primary's process ended");
+                    SecondRules.takeOver(move, message, "the primary's process ended");
                 } else {
                     s.grant = false;
                     LeaveRules.restart(move, "the primary ended with other data", Action.stopwait);

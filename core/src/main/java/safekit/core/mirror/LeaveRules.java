@@ -287,7 +287,10 @@ final class LeaveRules {
     static void restart(Move move, String why, Action action) {
         move.because(why);
         boolean shown = action == Action.stopstart;
-        move.s.reintegrationFailed |= move.s.phase == Phase.RECEIVING;
+        if (move.s.phase == Phase.RECEIVING) {
+            move.s.reintegrationFailed = true;
+            move.log(Message.COPY_BROKE_OFF.line(move.s.settings.peerName(), why));
+        }
         close(
                 move,
                 move.s.ending != null

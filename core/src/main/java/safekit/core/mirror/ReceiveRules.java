@@ -12,8 +12,10 @@ final class ReceiveRules {
 
     static void begin(Move move, Control.Begin begin) {
         MirrorState s = move.s;
+        // A late answer may come from a stream that this node has just closed to call again.
         boolean expected =
                 s.phase == Phase.ASKING
+                        && s.streamUp
                         && begin.sender().incarnation() == s.peerIncarnation
                         && (s.order.command() == Command.start
                                 || s.order.command() == Command.second);

@@ -47,7 +47,7 @@ final class SecondRules {
         boolean sure = s.claiming && Silence.isSure(move) && !RefusedRules.lives(s);
         boolean mayTake = s.tuple.consistent() && s.tuple.standing() == Standing.SHARED;
         if (sure && mayTake && s.running >= s.reservedUntil) {
-            take(move, Message.ALONE_NO_HEARTBEAT, "the primary is silent");
+            takeOver(move, Message.ALONE_NO_HEARTBEAT, "the primary is silent");
         }
     }
 
@@ -75,7 +75,7 @@ final class SecondRules {
     }
 
     /** Begins to take over. With failover off the node only stops and waits. */
-    static void take(Move move, Message message, String reason) {
+    static void takeOver(Move move, Message message, String reason) {
         MirrorState s = move.s;
         if (s.ending != null) {
             return;

@@ -390,7 +390,7 @@ final class StartRules {
                     move, false, "asked the peer, this node's data wins: " + meeting.relation());
         } else if (!s.blocked) {
             s.blocked = true;
-            tellWhoDecides(move, meeting);
+            tellWhoDecides(move, answer, meeting);
             boolean first = meeting.relation() == Meeting.Relation.FIRST_PAIRING;
             move.because(
                     first
@@ -400,13 +400,22 @@ final class StartRules {
         }
     }
 
-    /** The disk of one node went back, and it served alone since: says so, and what to type. */
-    private static void tellWhoDecides(Move move, Meeting meeting) {
-        boolean older = meeting.relation() == Meeting.Relation.WENT_BACK;
-        if (move.s.settings.replicated() && older && meeting.source() == Meeting.Source.NOBODY) {
-            String peer = move.s.settings.peerName();
-            String module = LogLine.MODULE;
-            move.log(Message.BOTH_WENT_ON.line(peer, module, module, module, module));
+    /** When each node may have what the other one lacks: says so, and what to type. */
+    private static void tellWhoDecides(Move move, Beat answer, Meeting meeting) {
+        if (!move.s.settings.replicated() || meeting.source() != Meeting.Source.NOBODY) {
+            return;
+        }
+        String peer = move.s.settings.peerName();
+        String module = LogLine.MODULE;
+        switch (meeting.relation()) {
+            case WENT_BACK ->
+                    move.log(Message.BOTH_WENT_ON.line(peer, module, module, module, module));
+            case DIVERGED, DIVERGED_FAR -> {
+                if (move.s.tuple.consistent() && answer.tuple().consistent()) {
+                    move.log(Message.BOTH_SERVED_ALONE.line(peer, module, module));
+                }
+            }
+            default -> {}
         }
     }
 

@@ -33,7 +33,7 @@ final class VerbRules {
             case STOPPED -> {
                 boolean uses = s.settings.obeys(SafetyRule.STOPPED_PRIMARY_IS_REPLACED);
                 if (uses && s.phase == Phase.SECONDARY && s.accepted && s.grant && mySession) {
-                    SecondRules.take(move, Message.ALONE_REMOTE_STOP, "remote stop");
+                    SecondRules.takeOver(move, Message.ALONE_REMOTE_STOP, "remote stop");
                 }
             }
             case RESIGN -> {

@@ -12,6 +12,8 @@ import safekit.core.status.Matter.Step;
 
 /** Judges one mirror module. */
 final class MirrorJudge {
+    private static final String OLD_DATA = "rfs_notuptodate_server";
+
     private final Judgement.Seen seen;
     private final List<String> serving;
     private final boolean replicated;
@@ -223,7 +225,21 @@ final class MirrorJudge {
                     reason(seen.conditions().keySet().iterator().next()),
                     steps);
         }
-        return waiting(level);
+        return newest.size() > 1 && nodes(each -> each.rule().equals(OLD_DATA)).equals(newest)
+                ? twoVersions(level, newest)
+                : waiting(level);
+    }
+
+    /** Both served, and were stopped before they heard each other again. */
+    private Matter twoVersions(Level level, List<String> nodes) {
+        return seen.matter(
+                level,
+                nobody() + ": %s have each served alone".formatted(String.join(" and ", nodes)),
+                "Each may have changes that the other one lacks, and only you know whose data shall go"
+                        + " on. The log says what becomes of the other one's.",
+                seen.step(nodes.getFirst(), "log"),
+                new Step("On the node whose data shall go on", "", seen.command("stop")),
+                seen.step("", "prim"));
     }
 
     private String reason(String node) {
@@ -259,7 +275,7 @@ final class MirrorJudge {
         Condition condition = condition(node);
         List<String> absent = new ArrayList<>(seen.silent());
         absent.addAll(nodes(each -> each.is(ModuleState.STOP)));
-        if (condition.rule().equals("rfs_notuptodate_server") && !absent.isEmpty()) {
+        if (condition.rule().equals(OLD_DATA) && !absent.isEmpty()) {
             String other = String.join(", ", absent);
             boolean silent = seen.silent().containsAll(absent);
             var steps = new ArrayList<Step>();

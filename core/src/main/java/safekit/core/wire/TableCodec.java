@@ -27,10 +27,13 @@ public final class TableCodec {
      * The version of the table. A reader of version 1 skips the fields that were added behind its
      * own.
      */
-    private static final int VERSION = 3;
+    private static final int VERSION = 4;
 
     /** The version since which nodes tell the state of their modules. */
     private static final int WITH_CONDITIONS = 3;
+
+    /** The version since which they tell the numbers of configurations. */
+    private static final int WITH_EDITIONS = 4;
 
     private static final int CONDITION = 500;
 
@@ -139,7 +142,8 @@ public final class TableCodec {
             out.end16(at);
         }
         installed(out, table.installed(), buffer.remaining() - 4);
-        conditions(out, table.conditions(), buffer.remaining() - 2);
+        conditions(out, table.conditions(), buffer.remaining() - 4);
+        editions(out, table.editions(), buffer.remaining() - 2);
         buffer.flip();
         var pieces = new ArrayList<Bytes>();
         while (buffer.hasRemaining()) {
@@ -177,6 +181,25 @@ public final class TableCodec {
         return conditions;
     }
 
+    private static void editions(Writer out, Map<String, Long> numbers, int room) {
+        int most = Math.min(MODULES, room / (2 + NAME + Long.BYTES));
+        var told = new TreeMap<>(numbers).entrySet().stream().limit(most).toList();
+        out.u16(told.size());
+        told.forEach(each -> out.text(each.getKey(), NAME).u64(each.getValue()));
+    }
+
+    private static Map<String, Long> editions(Reader in) throws Refused {
+        int count = in.u16("editions");
+        if (count > MODULES) {
+            throw in.malformed("editions", "" + count, "at most " + MODULES);
+        }
+        var numbers = new TreeMap<String, Long>();
+        for (int i = 0; i < count; i++) {
+            numbers.put(moduleName(in), in.positive64("edition"));
+        }
+        return numbers;
+    }
+
     private static void installed(Writer out, Map<String, Integer> ids, int room) {
         int most = Math.min(MODULES, room / (4 + NAME));
         var told = new TreeMap<>(ids).entrySet().stream().limit(most).toList();
@@ -212,8 +235,9 @@ public final class TableCodec {
         }
         Map<String, Integer> installed = version < 2 ? Map.of() : installed(in);
         Map<String, String> conditions = version < WITH_CONDITIONS ? Map.of() : conditions(in);
+        Map<String, Long> editions = version < WITH_EDITIONS ? Map.of() : editions(in);
         in.end("table");
-        return new MemberTable(confinfo, modules, behind, peers, installed, conditions);
+        return new MemberTable(confinfo, modules, behind, peers, installed, conditions, editions);
     }
 
     private static Map<String, Integer> installed(Reader in) throws Refused {

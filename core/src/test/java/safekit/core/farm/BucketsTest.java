@@ -68,6 +68,39 @@ class BucketsTest {
         assertThat(counts(new long[] {1, 0, 1}, 0b111)).containsExactly(128, 0, 128);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void nodes_without_power_move_no_bucket_wherever_they_are_added(int nodes) {
+        for (long[] power : powers(nodes)) {
+            for (int first = 0; first <= nodes; first++) {
+                long[] larger = addedWithoutMove(power, first);
+                for (int second = 0; second <= larger.length; second++) {
+                    assertThat(addedWithoutMove(larger, second)).hasSize(nodes + 2);
+                }
+            }
+        }
+    }
+
+    /** Adds a node with power 0, and compares the owners for each set of members. */
+    private static long[] addedWithoutMove(long[] power, int place) {
+        var larger = new long[power.length + 1];
+        System.arraycopy(power, 0, larger, 0, place);
+        System.arraycopy(power, place, larger, place + 1, power.length - place);
+        var before = new Preferences(power);
+        var after = new Preferences(larger);
+        long below = (1L << place) - 1;
+        for (long members = 0; members < 1L << larger.length; members++) {
+            Buckets old = before.owners((members & below) | ((members >>> 1) & ~below));
+            int[] same =
+                    IntStream.range(0, Buckets.COUNT)
+                            .map(old::owner)
+                            .map(owner -> owner < place ? owner : owner + 1)
+                            .toArray();
+            assertThat(after.owners(members)).isEqualTo(new Buckets(same));
+        }
+        return larger;
+    }
+
     @Test
     void nobody_owns_anything_without_members_or_power() {
         assertThat(new Preferences(equal(3)).owners(0).owner(7)).isEqualTo(Buckets.NOBODY);

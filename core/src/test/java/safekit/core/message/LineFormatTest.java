@@ -72,6 +72,17 @@ class LineFormatTest {
     }
 
     @Test
+    void systemd_starts_safeadmin_where_a_package_is_installed() {
+        String unit = "/usr/lib/systemd/system/safeadmin.service";
+        assertThat(CommandText.startSafeadmin("/opt/safekit", _ -> true))
+                .isEqualTo("systemctl start safeadmin");
+        assertThat(CommandText.startSafeadmin("/opt/safekit", path -> !path.equals(unit)))
+                .isEqualTo("/opt/safekit/private/bin/safeadmin &");
+        assertThat(CommandText.startSafeadmin("/srv/safekit", _ -> true))
+                .isEqualTo("/srv/safekit/private/bin/safeadmin &");
+    }
+
+    @Test
     void texts_of_the_command_are_the_printed_ones() {
         assertThat(CommandText.WAITING_FOR_SAFEADMIN).isEqualTo("Waiting for safeadmin ..........");
         assertThat(CommandText.SAFEADMIN_NOT_RUNNING)

@@ -87,6 +87,14 @@ class JudgementTest {
     }
 
     @Test
+    void both_wait_after_a_split_brain() {
+        StatusReport report = mirror(waits(Copy.GOOD), waits(Copy.GOOD));
+        assertThat(only(report).what())
+                .isEqualTo("nobody serves: node1 and node2 have each served alone");
+        assertThat(commands(report)).containsExactly("node1: log", ": stop", ": prim");
+    }
+
+    @Test
     void the_node_with_newer_data_is_stopped() {
         StatusReport report =
                 mirror(waits(Copy.OLD), Condition.stopped(Copy.GOOD, End.ORDERED, ""));

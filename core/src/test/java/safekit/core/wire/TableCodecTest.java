@@ -57,7 +57,11 @@ class TableCodecTest {
         all.stream()
                 .limit(random.nextInt(9))
                 .forEach(module -> conditions.put(module.name(), "state=STOP NotReady;why=\u00fc"));
-        return new MemberTable(own, all, behind, peers, Map.of(), conditions);
+        var editions = new HashMap<String, Long>();
+        all.stream()
+                .limit(5)
+                .forEach(module -> editions.put(module.name(), random.nextLong(1, 1L << 50)));
+        return new MemberTable(own, all, behind, peers, Map.of(), conditions, editions);
     }
 
     private static String signature(Random random) {
@@ -127,7 +131,8 @@ class TableCodecTest {
                 plain.behind(),
                 plain.peers(),
                 Map.of("web", 7, "stock", 10_000),
-                plain.conditions());
+                plain.conditions(),
+                plain.editions());
     }
 
     @Test
@@ -192,15 +197,22 @@ class TableCodecTest {
                 .hasMessageContaining(sentence);
     }
 
-    /** The bytes are from a version that did not tell the other node of a mirror. */
-    @Test
-    void a_table_of_version_1_is_read() throws Refused, IOException {
-        String hex = Files.readString(Path.of("src/test/resources/wire/table-1.hex"));
+    private static MemberTable stored(String file) throws Refused, IOException {
+        String hex = Files.readString(Path.of("src/test/resources/wire", file));
         byte[] old = HexFormat.of().parseHex(hex.replaceAll("\\s", ""));
-        Part part = open(ByteBuffer.wrap(old), Seals.none());
-        MemberTable table = table(new Random(5), 2);
-        assertThat(TableCodec.join("node1", List.of(part.content())))
-                .isEqualTo(table.peers(Map.of()).conditions(Map.of()));
+        return TableCodec.join(
+                "node1", List.of(open(ByteBuffer.wrap(old), Seals.none()).content()));
+    }
+
+    /**
+     * Version 1 did not tell the other node of a mirror, and before 4 there were no numbers of
+     * configurations.
+     */
+    @Test
+    void tables_of_earlier_versions_are_read() throws Refused, IOException {
+        MemberTable table = table(new Random(5), 2).editions(Map.of());
+        assertThat(stored("table-3.hex")).isEqualTo(table);
+        assertThat(stored("table-1.hex")).isEqualTo(table.peers(Map.of()).conditions(Map.of()));
     }
 
     @Test

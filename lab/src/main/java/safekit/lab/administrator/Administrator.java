@@ -80,7 +80,8 @@ final class Administrator {
             case VERIFY -> shortly(node.attempt("rfsverify"));
             case START, STOP -> {
                 Outcome ordered = node.attempt(word);
-                started(index, kind == Act.Kind.START && ordered.succeeded());
+                boolean runs = ordered.succeeded() || ordered.out().contains("already started");
+                started(index, kind == Act.Kind.START && runs);
                 yield shortly(ordered);
             }
             case SWAP -> {
@@ -206,6 +207,14 @@ final class Administrator {
 
     private static Set<String> names(Stream<Lan> lans) {
         return Set.copyOf(lans.map(Lan::name).toList());
+    }
+
+    /** Whether nothing connects the nodes during this act, because it restarts their last link. */
+    boolean separatesMeanwhile(Act act) {
+        List<Lan> lans = pair.lab().lans();
+        String lan = lans.get(act.choice() % lans.size()).name();
+        return act.kind() == Act.Kind.RESTART_INTERFACE
+                && situation.connecting().equals(Set.of(lan));
     }
 
     private void restartInterface(Act act, Node node) {

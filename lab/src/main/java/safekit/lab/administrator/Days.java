@@ -2,6 +2,7 @@ package safekit.lab.administrator;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import safekit.lab.product.Node;
@@ -14,7 +15,6 @@ import safekit.lab.product.Pair;
  */
 public final class Days implements AutoCloseable {
     private final NotesModule module;
-    private final Set<String> without;
     private final int attempts;
     private Pair pair;
     private Desk desk;
@@ -24,58 +24,58 @@ public final class Days implements AutoCloseable {
     /**
      * Opens the hosts.
      *
-     * @param without kinds of acts to leave out
      * @param attempts how many shorter days may be tried after one that went wrong
      */
-    public Days(NotesModule module, Set<String> without, int attempts) {
+    public Days(NotesModule module, int attempts) {
         this.module = module;
-        this.without = Set.copyOf(without);
         this.attempts = attempts;
-        this.pair = Pair.open(module);
+        this.pair = newPair(module);
         this.desk = new Desk(pair);
     }
 
-    /** The nodes that are in use now. */
-    public List<Node> nodes() {
-        return pair.nodes();
+    /** One at a time, because an installation keeps the processors busy. */
+    private static synchronized Pair newPair(NotesModule module) {
+        Pair opened = Pair.open(module);
+        opened.nodes().forEach(Node::shareJava);
+        return opened;
     }
 
     /**
-     * Runs a day of this many acts. An {@link AssertionError} tells the shortest day that goes
-     * wrong.
+     * Runs a day of this many acts. If it goes wrong, returns the report of the shortest day that
+     * does.
      */
-    public void day(long seed, int count) {
-        play(
-                seed,
-                Day.of(seed, count).stream()
-                        .filter(act -> !without.contains(act.kind().name()))
-                        .toList());
+    public Optional<String> day(long seed, int count) {
+        return play(seed, Day.of(seed, count));
     }
 
     /** Runs only some acts of a day, named by their numbers. */
-    public void day(long seed, Set<Integer> numbers) {
+    public Optional<String> day(long seed, Set<Integer> numbers) {
         int last = Collections.max(numbers);
-        play(
+        return play(
                 seed,
                 Day.of(seed, last).stream().filter(act -> numbers.contains(act.number())).toList());
     }
 
-    private void play(long seed, List<Act> acts) {
-        begin();
-        changed = acts.stream().anyMatch(act -> act.kind().changesFiles());
+    private Optional<String> play(long seed, List<Act> acts) {
+        if (spoilt) {
+            open();
+        }
         var trial = new Trial(pair, desk, module);
         String violation = tried(trial, acts);
         spoilt = !violation.isEmpty();
-        if (spoilt) {
-            System.out.println(report(seed, acts, trial, violation) + pair.describe());
-            List<Act> least =
-                    new Shrinker<Act>(part -> !onNewHosts(part).isEmpty(), attempts).shrink(acts);
-            throw new AssertionError(report(seed, least, trial, violation));
+        if (!spoilt) {
+            return Optional.empty();
         }
+        System.out.println(report(seed, acts, trial, violation) + pair.describe());
+        List<Act> least =
+                new Shrinker<Act>(part -> !onNewHosts(part).isEmpty(), attempts).shrink(acts);
+        return Optional.of(report(seed, least, trial, violation));
     }
 
-    private static String tried(Trial trial, List<Act> acts) {
+    private String tried(Trial trial, List<Act> acts) {
         try {
+            begin();
+            changed = acts.stream().anyMatch(act -> act.kind().changesFiles());
             trial.run(acts);
             return "";
         } catch (AssertionError | IllegalStateException wrong) {
@@ -85,7 +85,6 @@ public final class Days implements AutoCloseable {
 
     private String onNewHosts(List<Act> acts) {
         open();
-        pair.paired();
         var trial = new Trial(pair, desk, module);
         String violation = tried(trial, acts);
         String numbers = numbers(acts);
@@ -102,11 +101,9 @@ public final class Days implements AutoCloseable {
                 .formatted(violation, seed, numbers(acts), String.join("\n", trial.diary()));
     }
 
-    /** Prepares a pair with the first configuration, on the same hosts if that is possible. */
+    /** Makes the nodes a pair with the first configuration. */
     private void begin() {
-        if (spoilt) {
-            open();
-        } else if (changed) {
+        if (changed) {
             pair.bothStopped();
             desk.clear();
         }
@@ -115,7 +112,8 @@ public final class Days implements AutoCloseable {
 
     private void open() {
         pair.close();
-        pair = Pair.open(module);
+        changed = false;
+        pair = newPair(module);
         desk = new Desk(pair);
     }
 

@@ -2,6 +2,7 @@ package safekit.lab.administrator;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -47,8 +48,16 @@ final class Desk {
     private static void write(Path file, String text) {
         try {
             Files.writeString(file, text);
+            sync(file);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
+        }
+    }
+
+    /** As an editor does. A power-off would leave the file empty else. */
+    private static void sync(Path file) throws IOException {
+        try (var channel = FileChannel.open(file)) {
+            channel.force(true);
         }
     }
 
@@ -56,6 +65,7 @@ final class Desk {
         try {
             if (Files.exists(from)) {
                 Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING);
+                sync(to);
             } else {
                 Files.deleteIfExists(to);
             }
@@ -120,9 +130,33 @@ final class Desk {
                 .allMatch(name -> text(pair.node1(), name).equals(text(pair.node2(), name)));
     }
 
+    /** Whether the nodes have applied different keys of the cluster or of the module. */
+    boolean keysDiffer() {
+        return !appliedKeys(pair.node1()).equals(appliedKeys(pair.node2()));
+    }
+
+    private static List<String> appliedKeys(Node node) {
+        String cluster = text(node, node.safevar().resolve("cluster/applied"));
+        Path module =
+                node.safe().resolve("private/modules/" + NotesModule.NAME + "/conf/modulekey.dat");
+        return List.of(cluster.lines().toList().get(1), text(node, module));
+    }
+
     private static String text(Node node, String name) {
-        Path file = node.host().path(conf(node).resolve(name));
+        return text(node, conf(node).resolve(name));
+    }
+
+    private static String text(Node node, Path path) {
+        Path file = node.host().path(path);
         return Files.exists(file) ? read(file) : "";
+    }
+
+    /** Removes the quarantines of both nodes, and returns the text that they held. */
+    String emptyQuarantines() {
+        String line =
+                "for q in var/modules/%s/quarantine/*/; do".formatted(NotesModule.NAME)
+                        + " if [ -d $q ]; then cat $q/content && rm -r $q || exit; fi; done";
+        return pair.node1().sh(line).orThrow().out() + pair.node2().sh(line).orThrow().out();
     }
 
     /** Restores the first cluster, configuration and key; the module must be stopped. */

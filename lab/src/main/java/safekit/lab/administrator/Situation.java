@@ -74,9 +74,15 @@ final class Situation {
 
     /** Whether a lan that both nodes use connects them. */
     boolean isConnected() {
+        return !connecting().isEmpty();
+    }
+
+    /** The lans that both nodes use and that are not cut. */
+    Set<String> connecting() {
         var common = new HashSet<>(heartbeats.getFirst());
         common.retainAll(heartbeats.getLast());
-        return !cutLans.containsAll(common);
+        common.removeAll(cutLans);
+        return common;
     }
 
     /** The process of the module on this node ends or may end; its data may be old afterwards. */
@@ -100,10 +106,6 @@ final class Situation {
         split = true;
         whole.clear();
         server = NOBODY;
-    }
-
-    boolean isSplit() {
-        return split;
     }
 
     /** Takes the states of both nodes, once they no longer change. */

@@ -1,9 +1,13 @@
 package safekit.lab.administrator;
 
 import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import safekit.lab.host.Await;
 import safekit.lab.host.Lan;
 import safekit.lab.notes.AcknowledgedNote;
@@ -30,7 +34,11 @@ final class Trial {
 
     private static final Duration STABLE = Duration.ofSeconds(1);
 
+    /** How often the client writes and the watch looks. Many days run side by side. */
+    private static final Duration PACE = Duration.ofMillis(200);
+
     private final Pair pair;
+    private final Desk desk;
     private final Situation situation;
     private final Administrator administrator;
     private final Isolation isolation = new Isolation();
@@ -38,13 +46,13 @@ final class Trial {
     private final Duration timeout;
     private final Duration takeover;
     private long disturbed = System.nanoTime();
-    private final List<Split> splits = new ArrayList<>();
+    private final List<Separation> separations = new ArrayList<>();
 
     /** Since when nothing has connected the nodes; -1 while they are a pair. */
     private long apartSince = -1;
 
-    /** A time in which a note that one node acknowledged could be lost; System.nanoTime. */
-    private record Split(long from, long until) {
+    /** From when nothing connected the nodes until they were a pair again; System.nanoTime. */
+    private record Separation(long from, long until) {
         boolean covers(AcknowledgedNote note) {
             return from <= note.answeredNanos() && note.sentNanos() <= until;
         }
@@ -52,6 +60,7 @@ final class Trial {
 
     Trial(Pair pair, Desk desk, NotesModule module) {
         this.pair = pair;
+        this.desk = desk;
         this.situation =
                 new Situation(
                         pair.lab().lans().stream().map(Lan::name).collect(Collectors.toSet()));
@@ -68,8 +77,8 @@ final class Trial {
 
     /** Carries out these acts on a pair; an {@link AssertionError} says what went wrong. */
     void run(List<Act> acts) {
-        try (var client = pair.client();
-                var watch = pair.watch()) {
+        try (var client = pair.client(PACE);
+                var watch = pair.watch(PACE)) {
             client.awaitProgress(takeover);
             look(watch);
             for (Act act : acts) {
@@ -82,8 +91,7 @@ final class Trial {
             look(watch);
             client.awaitProgress(takeover);
             client.stop();
-            NotesOracle.Verdict verdict = NotesOracle.verify(promised(client), pair.notes());
-            holds(verdict.lost().isEmpty(), verdict.toString());
+            nothingIsLost(client.acknowledged());
             note(watch);
         }
         pair.becomesEqual();
@@ -109,6 +117,11 @@ final class Trial {
         return states.contains("PRIM Ready") && states.contains("SECOND Ready");
     }
 
+    /** The time as the logs of the nodes have it. */
+    private static LocalTime timeOfDay() {
+        return LocalTime.now(ZoneId.systemDefault()).truncatedTo(ChronoUnit.MILLIS);
+    }
+
     private static void holds(boolean condition, String otherwise) {
         if (!condition) {
             throw new AssertionError(otherwise);
@@ -118,12 +131,15 @@ final class Trial {
     private void does(Act act, NotesClient client, Watch watch) {
         long start = System.nanoTime();
         int server = situation.server();
+        if (administrator.separatesMeanwhile(act)) {
+            separated();
+        }
         String answer = administrator.does(act);
         if (act.kind().disturbs()) {
             disturbed = System.nanoTime();
         }
         long took = (System.nanoTime() - start) / 1_000_000;
-        diary.add(act + " -> " + answer + " (" + took + " ms)");
+        diary.add("%s -> %s (%d ms, until %s)".formatted(act, answer, took, timeOfDay()));
         note(watch);
         switch (act.then()) {
             case GOES_ON -> {}
@@ -161,7 +177,12 @@ final class Trial {
     private void look(Watch watch) {
         long since = System.nanoTime();
         if (situation.mustServe()) {
-            Await.until("somebody serves", takeover, () -> !watch.serversSince(since).isEmpty());
+            Await.until(
+                    "somebody serves",
+                    takeover,
+                    () ->
+                            !watch.serversSince(since).isEmpty()
+                                    || (situation.server() < 0 && startedOnesWaitForKeys()));
         }
         long end = System.nanoTime() + takeover.toNanos();
         List<String> states = states();
@@ -170,7 +191,10 @@ final class Trial {
             List<String> now = states();
             boolean busy = now.stream().anyMatch(state -> state.endsWith("Transient"));
             boolean shown = System.nanoTime() - disturbed > timeout.plus(HEARING).toNanos();
-            boolean last = isPair(now) || !situation.canPair();
+            boolean last =
+                    isPair(now)
+                            || !situation.canPair()
+                            || pair.nodes().stream().anyMatch(this::waitsForKeys);
             stable = now.equals(states) && !busy && shown && last;
             states = now;
         }
@@ -182,6 +206,28 @@ final class Trial {
         note(watch);
     }
 
+    private boolean startedOnesWaitForKeys() {
+        return IntStream.range(0, 2)
+                .filter(situation::isStarted)
+                .mapToObj(pair.nodes()::get)
+                .allMatch(this::waitsForKeys);
+    }
+
+    /**
+     * Whether the administrator has left the nodes with different keys, and this one says that it
+     * waits for that reason. It must not begin to serve then: it cannot know whether its peer does.
+     */
+    private boolean waitsForKeys(Node node) {
+        if (!situation.isOn(0)
+                || !situation.isOn(1)
+                || !desk.keysDiffer()
+                || !node.state().equals("WAIT NotReady")) {
+            return false;
+        }
+        List<String> rules = node.messages("Action wait from failover rule <rule>");
+        return !rules.isEmpty() && rules.getLast().endsWith(" peer_refused");
+    }
+
     private List<String> states() {
         return pair.nodes().stream().map(Node::state).toList();
     }
@@ -191,11 +237,10 @@ final class Trial {
      * otherwise.
      */
     private void note(Watch watch) {
-        long now = System.nanoTime();
-        boolean connected = situation.isConnected();
-        isolation.now(!connected, now);
-        if (!connected && apartSince < 0) {
-            apartSince = now;
+        if (situation.isConnected()) {
+            isolation.now(false, System.nanoTime());
+        } else {
+            separated();
         }
         List<Watch.Served> served = watch.intervals();
         if (apartSince >= 0 && Isolation.isSplit(served, apartSince)) {
@@ -207,21 +252,41 @@ final class Trial {
                 "two servers for " + overlap.toMillis() + " ms: " + served);
     }
 
+    private void separated() {
+        long now = System.nanoTime();
+        isolation.now(true, now);
+        if (apartSince < 0) {
+            apartSince = now;
+        }
+    }
+
     /** Called when the nodes are a pair again, so that both hold the same data. */
     private void together() {
-        if (situation.isSplit()) {
-            splits.add(new Split(apartSince, System.nanoTime()));
+        if (apartSince >= 0) {
+            separations.add(new Separation(apartSince, System.nanoTime()));
         }
         apartSince = -1;
     }
 
     /**
-     * The notes that must be there: all acknowledged ones, without those that the loser of a split
-     * brain acknowledged or may have acknowledged.
+     * Checks that the service has each acknowledged note. Only after nothing connected the nodes
+     * may both have gone on, at once or by turns: the notes of the loser must be in its quarantine
+     * then.
      */
-    private List<AcknowledgedNote> promised(NotesClient client) {
-        return client.acknowledged().stream()
-                .filter(note -> splits.stream().noneMatch(one -> one.covers(note)))
-                .toList();
+    private void nothingIsLost(List<AcknowledgedNote> acknowledged) {
+        String served = pair.notes();
+        List<AcknowledgedNote> undisputed =
+                acknowledged.stream()
+                        .filter(note -> separations.stream().noneMatch(one -> one.covers(note)))
+                        .toList();
+        NotesOracle.Verdict verdict = NotesOracle.verify(undisputed, served);
+        holds(verdict.lost().isEmpty(), verdict.toString());
+
+        String quarantined = desk.emptyQuarantines();
+        List<String> nowhere =
+                NotesOracle.verify(acknowledged, served).lost().stream()
+                        .filter(note -> !quarantined.contains(note))
+                        .toList();
+        holds(nowhere.isEmpty(), "neither served nor in a quarantine: " + nowhere);
     }
 }

@@ -17,7 +17,6 @@ final class DataDisk {
     private final String device;
 
     DataDisk(Path image, long bytes) {
-        this.image = image;
         try (var file = new RandomAccessFile(image.toFile(), "rw")) {
             file.setLength(bytes);
         } catch (IOException failure) {
@@ -25,7 +24,35 @@ final class DataDisk {
         }
         String lazily = "lazy_itable_init=1,lazy_journal_init=1";
         Shell.must("mkfs.ext4", "-q", "-F", "-E", lazily, image.toString());
+        this(image);
+    }
+
+    private DataDisk(Path image) {
+        this.image = image;
         this.device = Shell.must("losetup", "--find", "--show", image.toString());
+    }
+
+    /** The disk of an archive that {@link #store} has written, as this image. */
+    static DataDisk restored(Path image, Path archive) {
+        Shell.must(
+                "tar",
+                "-xJf",
+                "" + archive,
+                "-C",
+                "" + image.getParent(),
+                "" + image.getFileName());
+        return new DataDisk(image);
+    }
+
+    /** Writes the image into an archive, without its holes. Nobody may use the disk. */
+    void store(Path archive) {
+        Shell.must(
+                "tar",
+                "-cSJf",
+                "" + archive,
+                "-C",
+                "" + image.getParent(),
+                "" + image.getFileName());
     }
 
     String device() {

@@ -24,16 +24,18 @@ public final class Lab implements AutoCloseable {
     private final Path images;
     private final List<Lan> lans;
     private final Switch network;
+    private final Path disk;
     private final long diskBytes;
     private final Map<String, LabHost> hosts = new LinkedHashMap<>();
     private final Thread atExit = new Thread(this::remove, "lab clean-up");
     private @Nullable ClientHost client;
     private boolean removed;
 
-    private Lab(long diskBytes, List<String> lanNames) {
+    private Lab(@Nullable Path disk, long diskBytes, List<String> lanNames) {
         this.diskBytes = diskBytes;
         this.name = ProcessHandle.current().pid() + "-" + LABS.incrementAndGet();
         this.directory = Leftovers.claim(name);
+        this.disk = disk == null ? directory.resolve("disk") : disk;
         Runtime.getRuntime().addShutdownHook(atExit);
         this.images = Images.in(directory);
         var made = new ArrayList<Lan>();
@@ -55,7 +57,16 @@ public final class Lab implements AutoCloseable {
         removeLeftovers();
         List<String> lans =
                 lanNames.length == 0 ? List.of("default", "private") : List.of(lanNames);
-        return new Lab(diskBytes, lans);
+        return new Lab(null, diskBytes, lans);
+    }
+
+    /**
+     * As {@link #open(long, String...)}, but the disks are mounted at this path, which is the same
+     * in each lab: what is stored on a disk contains its own path.
+     */
+    public static Lab openAt(Path disk, long diskBytes, String... lanNames) {
+        removeLeftovers();
+        return new Lab(disk, diskBytes, List.of(lanNames));
     }
 
     /** Removes what labs of dead JVMs left; returns their names. */
@@ -65,15 +76,19 @@ public final class Lab implements AutoCloseable {
 
     /** Makes a host, connects it to all lans and switches it on. */
     public LabHost host(String hostName) {
+        return host(hostName, new DataDisk(images.resolve(hostName + ".img"), diskBytes));
+    }
+
+    /** As {@link #host(String)}, with a disk that {@link LabHost#storeDisk} has stored. */
+    public LabHost host(String hostName, Path stored) {
+        return host(hostName, DataDisk.restored(images.resolve(hostName + ".img"), stored));
+    }
+
+    private LabHost host(String hostName, DataDisk data) {
         int number = hosts.size() + 1;
-        var disk = new DataDisk(images.resolve(hostName + ".img"), diskBytes);
         var identity =
-                new LabHost.Identity(
-                        hostName,
-                        number,
-                        Leftovers.prefix(name) + hostName,
-                        directory.resolve("disk"));
-        var host = new LabHost(identity, disk, network, lans);
+                new LabHost.Identity(hostName, number, Leftovers.prefix(name) + hostName, disk);
+        var host = new LabHost(identity, data, network, lans);
         hosts.put(hostName, host);
         host.powerOn();
         return host;

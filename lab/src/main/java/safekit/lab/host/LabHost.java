@@ -158,6 +158,17 @@ public final class LabHost {
         running = RunningHost.boot(namespace, name(), disk.device(), disk());
     }
 
+    /**
+     * Stores the disk of this host, which is off, in an archive: {@link Lab#host(String, Path)}
+     * makes a host with it. Files keep their numbers, so that what names files by them stays right.
+     */
+    public void storeDisk(Path archive) {
+        if (running != null) {
+            throw new IllegalStateException(name() + " is on: its disk changes");
+        }
+        disk.store(archive);
+    }
+
     /** Freezes the whole host: no process runs, no packet passes, carrier and memory stay. */
     public void pause() {
         paused = true;

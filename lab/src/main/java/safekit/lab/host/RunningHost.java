@@ -39,6 +39,7 @@ record RunningHost(NetworkNamespace network, Process holder, long init) {
             echo "127.0.0.1 localhost $1" >/run/hosts
             mount --bind /run/hosts /etc/hosts
             cat /proc/sys/kernel/random/uuid >"$4"
+            mkdir -p "$3"
             mount "$2" "$3"
             echo ready
             exec env --ignore-signal=CHLD cat >/dev/null
@@ -51,7 +52,6 @@ record RunningHost(NetworkNamespace network, Process holder, long init) {
         command.addAll(unshare);
         command.addAll(script);
         try {
-            Files.createDirectories(disk);
             Process holder = Shell.builder(command).redirectErrorStream(true).start();
             var output =
                     new BufferedReader(

@@ -21,6 +21,7 @@ public final class NotesClient implements AutoCloseable {
 
     private final String name = "client" + CLIENTS.incrementAndGet();
     private final InetSocketAddress service;
+    private final Duration pause;
     private final Thread thread;
     private final List<AcknowledgedNote> acknowledged = new ArrayList<>();
     private final long startNanos = System.nanoTime();
@@ -30,6 +31,12 @@ public final class NotesClient implements AutoCloseable {
 
     /** Starts posting. */
     public NotesClient(NetworkNamespace network, InetSocketAddress service) {
+        this(network, service, PAUSE);
+    }
+
+    /** Starts posting, with this pause after each note. */
+    public NotesClient(NetworkNamespace network, InetSocketAddress service, Duration pause) {
+        this.pause = pause;
         this.service = service;
         this.thread = network.start(name, this::loop);
     }
@@ -101,7 +108,7 @@ public final class NotesClient implements AutoCloseable {
     private void loop() {
         for (int number = 1; !stopping; number++) {
             post("%s-%06d".formatted(name, number));
-            LockSupport.parkNanos(PAUSE.toNanos());
+            LockSupport.parkNanos(pause.toNanos());
         }
     }
 

@@ -22,19 +22,27 @@ import safekit.lab.notes.Http;
  * Thread-safe.
  */
 public final class Watch implements AutoCloseable {
-    private static final Duration PERIOD = Duration.ofMillis(50);
+    /** The usual time between two looks. */
+    public static final Duration PERIOD = Duration.ofMillis(50);
+
     private static final Duration PATIENCE = Duration.ofMillis(300);
 
     /** A time in which a host was found serving at every look; System.nanoTime. */
     public record Served(String host, long fromNanos, long untilNanos) {}
 
     private final InetSocketAddress service;
+    private final Duration period;
     private final Map<String, List<Served>> served = new LinkedHashMap<>();
     private final List<Thread> threads = new ArrayList<>();
     private volatile boolean stopping;
     private volatile @Nullable Throwable failure;
 
     public Watch(List<LabHost> hosts, InetSocketAddress service) {
+        this(hosts, service, PERIOD);
+    }
+
+    public Watch(List<LabHost> hosts, InetSocketAddress service, Duration period) {
+        this.period = period;
         this.service = service;
         hosts.forEach(host -> served.put(host.name(), new ArrayList<>()));
         for (LabHost host : hosts) {
@@ -135,7 +143,7 @@ public final class Watch implements AutoCloseable {
                 record(host.name(), before, start, end);
             }
             before = now;
-            LockSupport.parkNanos(PERIOD.toNanos());
+            LockSupport.parkNanos(period.toNanos());
         }
     }
 

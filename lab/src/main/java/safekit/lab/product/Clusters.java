@@ -5,7 +5,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.List;
+import safekit.lab.host.Await;
 import safekit.lab.host.Lab;
 
 /** Writes and applies the cluster.xml of nodes whose daemons run. */
@@ -55,6 +57,21 @@ public final class Clusters {
             copy(made, node.host().path(zip));
             node.safekit("cluster", "config", zip.toString()).orThrow();
         }
+    }
+
+    /** Signature and date of the cluster that this node has applied; empty when it has none. */
+    public static String applied(Node node) {
+        return node.sh("head -n 1 var/cluster/applied").out();
+    }
+
+    /**
+     * Waits until this node hears all nodes of its cluster, and finds no difference between them.
+     */
+    public static void agree(Node node) {
+        Await.until(
+                node.name() + " hears all nodes, and none differs",
+                Duration.ofSeconds(60),
+                () -> node.safekit("cluster", "state").orThrow().err().isEmpty());
     }
 
     private static void copy(Path from, Path to) {

@@ -11,7 +11,7 @@ import java.util.List;
 /**
  * Runs {@code safekit} commands on a host without starting a new Java for each. Every line of the
  * input is a command, its words separated by tabs, and the product's own class executes it. After
- * its output come {@link #END} and a line with the exit code.
+ * its output, errors included, come {@link #END} and a line with the exit code.
  */
 final class CommandLoop {
     static final char END = '\u0001';

@@ -31,6 +31,7 @@ public final class Node {
     private final Await.Progress progress;
     private final Questions questions;
     private String mark = "";
+    private boolean sharesJava;
 
     Node(LabHost host, String module, Await.Progress progress) {
         this(host, module, progress, null);
@@ -54,9 +55,16 @@ public final class Node {
         return System.getProperty("lab.java.options", "");
     }
 
-    /** This node, but commands and logs are those of another module. */
+    /** This node with its mark, but commands and logs are those of another module. */
     public Node with(String otherModule) {
-        return new Node(host, otherModule, progress, questions);
+        var node = new Node(host, otherModule, progress, questions);
+        node.mark = mark;
+        return node;
+    }
+
+    /** The name of the module that commands and logs are about. */
+    public String module() {
+        return module;
     }
 
     public LabHost host() {
@@ -86,6 +94,20 @@ public final class Node {
     void install(Path dist) {
         host.copyIn(dist, safe());
         sh("mkdir -p " + safevar() + " " + replicated() + " && sync -f .").orThrow();
+    }
+
+    /**
+     * Puts an empty machine with the same name and address in the place of this one, with nothing
+     * but the product on it, which runs.
+     */
+    public void replace() {
+        if (host.isOn()) {
+            host.powerOff();
+        }
+        host.powerOn();
+        sh("rm -rf " + safe() + " " + safevar() + " " + replicated()).orThrow();
+        install(Pair.dist());
+        boot();
     }
 
     /**
@@ -165,8 +187,19 @@ public final class Node {
 
     // --- commands ---
 
+    /**
+     * From now on all commands run in one Java process, one at a time, which saves processor time.
+     * Their errors are part of their output then.
+     */
+    public void shareJava() {
+        sharesJava = true;
+    }
+
     /** Runs `safekit` with these words. */
     public Outcome safekit(String... words) {
+        if (sharesJava) {
+            return questions.run(List.of(words));
+        }
         var line = new ArrayList<String>();
         line.add(safe().resolve("safekit").toString());
         line.addAll(List.of(words));

@@ -12,6 +12,7 @@ import java.util.Set;
 import safekit.lab.host.Await;
 import safekit.lab.host.Lab;
 import safekit.lab.host.LabHost;
+import safekit.lab.host.Outcome;
 import safekit.lab.notes.Http;
 import safekit.lab.notes.NotesClient;
 import safekit.lab.notes.NotesOracle;
@@ -177,7 +178,15 @@ public final class Pair implements AutoCloseable {
     /** Switches both nodes on, and starts the module where it is stopped. */
     public void whole() {
         repair();
-        nodes().stream().filter(node -> node.state().equals("STOP NotReady")).forEach(Node::start);
+        for (Node node : nodes()) {
+            if (node.state().equals("STOP NotReady")) {
+                Outcome start = node.attempt("start");
+                // After a crash safeadmin starts the module too, and may be first.
+                if (!start.toString().contains(" is already ")) {
+                    start.orThrow();
+                }
+            }
+        }
         converges();
     }
 
@@ -221,10 +230,20 @@ public final class Pair implements AutoCloseable {
         return new NotesClient(lab.client().network(), service());
     }
 
+    /** Starts a client that makes this pause after each note. */
+    public NotesClient client(Duration pause) {
+        return new NotesClient(lab.client().network(), service(), pause);
+    }
+
     /** Starts a watch that records which nodes serve. */
     public Watch watch() {
+        return watch(Watch.PERIOD);
+    }
+
+    /** Starts a watch that looks once in this period. */
+    public Watch watch(Duration period) {
         List<LabHost> hosts = nodes().stream().map(Node::host).toList();
-        return new Watch(hosts, service());
+        return new Watch(hosts, service(), period);
     }
 
     /**

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import safekit.lab.host.LabHost;
+import safekit.lab.host.Outcome;
 
 /**
  * Asks the safeadmin of one host, as often as a test likes. It uses {@link CommandLoop}: each start
@@ -23,6 +24,7 @@ import safekit.lab.host.LabHost;
 final class Questions {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final long LOOK_NANOS = 500_000;
+    private static final int KILLED = 137;
     private static final Class<?> CLASS = CommandLoop.class;
 
     private final LabHost host;
@@ -37,7 +39,14 @@ final class Questions {
     }
 
     /** What {@code safekit} prints for these words; empty when it fails. */
-    synchronized String ask(List<String> words) {
+    String ask(List<String> words) {
+        Outcome answer = run(words);
+        return answer.succeeded() ? answer.out() : "";
+    }
+
+    /** Runs {@code safekit} with these words. Its errors are part of the output. */
+    synchronized Outcome run(List<String> words) {
+        String command = "safekit " + String.join(" ", words);
         try {
             Process asked = loop;
             if (asked == null || !asked.isAlive()) {
@@ -48,23 +57,24 @@ final class Questions {
             asked.getOutputStream().write(question.getBytes(StandardCharsets.UTF_8));
             asked.getOutputStream().flush();
             String text = until(asked, CommandLoop.END);
-            return until(asked, '\n').equals("0") ? text : "";
+            return new Outcome(command, Integer.parseInt(until(asked, '\n')), text, "");
         } catch (IOException ended) {
             if (loop != null) {
                 loop.destroyForcibly();
             }
-            return "";
+            return new Outcome(command, KILLED, "", ended.toString());
         }
     }
 
     /** Waits for an answer, which a paused host does not give. */
     private static void awaitAnswer(Process asked) throws IOException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long start = System.nanoTime();
         while (asked.getInputStream().available() == 0 && asked.isAlive()) {
-            if (System.nanoTime() > end) {
+            long waited = System.nanoTime() - start;
+            if (waited > PATIENCE.toNanos()) {
                 throw new IOException("no answer within " + PATIENCE.toSeconds() + " s");
             }
-            LockSupport.parkNanos(LOOK_NANOS);
+            LockSupport.parkNanos(Math.clamp(waited / 2, LOOK_NANOS, 40 * LOOK_NANOS));
         }
     }
 
@@ -96,14 +106,19 @@ final class Questions {
         try (InputStream code = CLASS.getResourceAsStream(CLASS.getSimpleName() + ".class")) {
             Files.copy(Objects.requireNonNull(code), file, StandardCopyOption.REPLACE_EXISTING);
         }
+        Path lib = safe.resolve("private/lib");
         return host.talk(
                 System.getProperty("java.home") + "/bin/java",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:-UsePerfData",
                 "-Xmx64m",
+                "-XX:SharedArchiveFile=" + lib.resolve("cli.jsa"),
+                "-Xlog:disable",
                 "-cp",
-                classes + ":" + safe.resolve("private/lib") + "/*",
+                // The archive fits only a class path that begins like the one of `safekit`.
+                "%1$s/safekit-cli.jar:%1$s/commons-cli.jar:%1$s/safekit-core.jar:%1$s/*:%2$s"
+                        .formatted(lib, classes),
                 CLASS.getName(),
                 safe.toString(),
                 safevar.toString());

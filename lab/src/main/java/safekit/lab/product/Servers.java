@@ -54,6 +54,23 @@ public final class Servers implements AutoCloseable {
 
     /** As {@link #open(int, String)}, on these lans. */
     public static Servers open(int count, String module, Await.Progress progress, String... lans) {
+        Servers servers = installed(count, module, progress, lans);
+        try {
+            Clusters.configure(servers.lab, servers.nodes);
+            servers.nodes.forEach(
+                    node ->
+                            node.safekit("module", "install", "-m", module, "-M", "1", "farm.safe")
+                                    .orThrow());
+            return servers;
+        } catch (RuntimeException | Error failure) {
+            servers.close();
+            throw failure;
+        }
+    }
+
+    /** Opens nodes on which the product runs, without a cluster and without a module. */
+    public static Servers installed(
+            int count, String module, Await.Progress progress, String... lans) {
         var servers = new Servers(Lab.open(lans), module);
         try {
             for (int number = 1; number <= count; number++) {
@@ -62,11 +79,6 @@ public final class Servers implements AutoCloseable {
             }
             servers.nodes.forEach(node -> node.install(Pair.dist()));
             Node.boot(servers.nodes);
-            Clusters.configure(servers.lab, servers.nodes);
-            servers.nodes.forEach(
-                    node ->
-                            node.safekit("module", "install", "-m", module, "-M", "1", "farm.safe")
-                                    .orThrow());
             return servers;
         } catch (RuntimeException | Error failure) {
             servers.close();

@@ -1,16 +1,22 @@
 package safekit.lab.acceptance;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import safekit.lab.administrator.Days;
 import safekit.lab.product.NotesModule;
 
@@ -19,7 +25,6 @@ import safekit.lab.product.NotesModule;
  * TEST=AdministratorTest SEED=7} repeats a day, with {@code ACTS=3,8} only these acts of it.
  */
 @Tag("lab")
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AdministratorTest {
     private static final long SEED = Long.getLong("admin.seed", 1);
     private static final int DAYS = Integer.getInteger("admin.days", 1);
@@ -28,43 +33,45 @@ class AdministratorTest {
     /** The numbers of the acts to do; empty for all. */
     private static final String ACTS = System.getProperty("admin.acts", "");
 
-    /** Kinds of acts that are left out. */
-    private static final String WITHOUT =
-            "RESTART_DAEMON,RESTART_INTERFACE,CONFIGURE_CLUSTER,COPY_CLUSTER,MAKE_KEY,REMOVE_KEY";
-
     /** How many shorter days are tried after one that went wrong. */
     private static final int ATTEMPTS = Integer.getInteger("admin.attempts", 0);
 
-    private Days days;
+    /** How many pairs of hosts have their days side by side. Most of a day is waiting. */
+    private static final int PAIRS = Math.min(DAYS, Integer.getInteger("admin.pairs", 1));
 
-    @RegisterExtension final FailureReport report = new FailureReport(() -> days.nodes());
-
-    @BeforeAll
-    void open() {
-        Set<String> without = Set.of(System.getProperty("admin.without", WITHOUT).split(",", -1));
-        days = new Days(NotesModule.quick(), without, ATTEMPTS);
-    }
-
-    @AfterAll
-    void close() {
-        if (days != null) {
-            days.close();
-        }
-    }
+    private final AtomicLong next = new AtomicLong(SEED);
 
     @Test
     @Timeout(value = 3, unit = TimeUnit.DAYS)
-    void no_order_of_ordinary_acts_stops_the_service() {
-        if (!ACTS.isEmpty()) {
-            days.day(
-                    SEED,
-                    Arrays.stream(ACTS.split(",", -1))
-                            .map(Integer::valueOf)
-                            .collect(Collectors.toSet()));
-            return;
+    void no_order_of_ordinary_acts_stops_the_service()
+            throws InterruptedException, ExecutionException {
+        var violations = new ArrayList<String>();
+        try (var threads = Executors.newFixedThreadPool(PAIRS)) {
+            Callable<List<String>> pair = this::daysOnOnePair;
+            for (var result : threads.invokeAll(Collections.nCopies(PAIRS, pair))) {
+                violations.addAll(result.get());
+            }
         }
-        for (long seed = SEED; seed < SEED + DAYS; seed++) {
-            days.day(seed, LENGTH);
+        assertThat(violations).isEmpty();
+    }
+
+    /** Runs days until none is left, and returns what went wrong. */
+    private List<String> daysOnOnePair() {
+        var violations = new ArrayList<String>();
+        try (var days = new Days(NotesModule.quick(), ATTEMPTS)) {
+            for (long seed = next.getAndIncrement();
+                    seed < SEED + DAYS;
+                    seed = next.getAndIncrement()) {
+                Optional<String> violation =
+                        ACTS.isEmpty() ? days.day(seed, LENGTH) : days.day(seed, chosenActs());
+                violation.ifPresent(violations::add);
+                System.out.println("day " + seed + (violation.isEmpty() ? " held" : " went wrong"));
+            }
         }
+        return violations;
+    }
+
+    private static Set<Integer> chosenActs() {
+        return Arrays.stream(ACTS.split(",", -1)).map(Integer::valueOf).collect(Collectors.toSet());
     }
 }

@@ -51,6 +51,8 @@ class FirstStartTest extends OnTwoNodes {
         node2.becomes("SECOND Ready").logged("Action second called by root");
         node1.becomes("PRIM Ready");
         assertThat(node2.sh("cat replicated/data").out()).isEqualTo("old\n");
+        String past = node2.sh("touch replicated/past").err();
+        assertThat(past).as("protected before the first stop").contains("Read-only file system");
         pair.becomesEqual();
     }
 }

@@ -130,19 +130,20 @@ class LiveClusterTest extends OnTwoNodes {
     }
 
     @Test
-    void a_module_whose_peer_has_another_name_goes_on_and_says_what_to_do() {
+    void a_module_waits_for_its_peer_before_that_has_another_name() {
         pair.paired();
-        List<Node> first = List.of(node1);
-        String cluster = Clusters.of(pair.lab(), pair.nodes()).replace("\"node2\"", "\"other\"");
-        Clusters.apply(first, cluster);
-        node1.logged(
-                "The new cluster configuration is not used yet: the module runs on node1 with"
-                        + " node2; stop it on all its nodes, then start it");
-        pair.nodes().forEach(node -> node.neverLogged(ANY_STATE));
-        Clusters.apply(pair.nodes(), Clusters.of(pair.lab(), pair.nodes()));
+        String same = Clusters.of(pair.lab(), pair.nodes());
+        Clusters.apply(
+                pair.nodes(),
+                same.replace("\"node2\"", "\"other\""),
+                () -> {
+                    node1.neverLogged(IN_USE);
+                    assertThat(node1.state()).isEqualTo("PRIM Ready");
+                });
         pair.nodes().forEach(node -> node.loggedVerbosely(IN_USE));
-        Await.until(
-                "both nodes know each other", PROGRESS, () -> node1.state().equals("PRIM Ready"));
+        pair.mark();
+        Clusters.apply(pair.nodes(), same);
+        pair.nodes().forEach(node -> node.loggedVerbosely(IN_USE));
         pair.nodes().forEach(node -> node.neverLogged(ANY_STATE));
     }
 
@@ -218,7 +219,7 @@ class LiveClusterTest extends OnTwoNodes {
         String without = cluster.substring(0, last) + "</lans></cluster>\n";
         String file = node1.host().disk().resolve("without.xml").toString();
         node1.sh("cat > %s <<'END'\n%sEND\n".formatted(file, without)).orThrow();
-        String before = node1.safekit("cluster", "confinfo").out();
+        String before = Clusters.applied(node1);
         String why =
                 "the module notes is running and cannot be in this cluster:"
                         + " the cluster has no lan 'private'";
@@ -229,7 +230,7 @@ class LiveClusterTest extends OnTwoNodes {
         assertThat(refused.err())
                 .contains(why, "safekit cluster config " + file + " --stop-modules");
         assertThat(refused.exit()).isEqualTo(1);
-        assertThat(node1.safekit("cluster", "confinfo").out()).isEqualTo(before);
+        assertThat(Clusters.applied(node1)).isEqualTo(before);
         pair.nodes().forEach(node -> node.neverLogged(ANY_STATE));
         node1.safekit("cluster", "config", file, "--stop-modules").orThrow();
         node1.becomes("STOP NotReady");

@@ -20,7 +20,11 @@ class LiveFarmTest extends OnServers {
 
     @BeforeAll
     void configure() {
-        servers.configure(FarmModule.config(servers.virtualAddress()), FarmModule.scripts());
+        // No node dies here, and one that stands still for a second shall not count as dead.
+        String patient = "<farm mlost_count=\"50\" slost_count=\"50\">";
+        servers.configure(
+                FarmModule.config(servers.virtualAddress()).replace("<farm>", patient),
+                FarmModule.scripts());
     }
 
     private void shares(String... wanted) {
@@ -59,5 +63,23 @@ class LiveFarmTest extends OnServers {
         }
         two.forEach(node -> node.neverLogged("Local state <state>"));
         assertThat(two.stream().map(Node::moduleProcess).toList()).isEqualTo(processes);
+    }
+
+    @Test
+    void each_node_says_that_one_has_other_rules() {
+        servers.allStopped();
+        Node other = nodes.getLast();
+        other.sh("sed -i s/on_port/on_addr/ safekit/modules/farm/conf/userconfig.xml").orThrow();
+        other.order("config");
+        try {
+            nodes.forEach(Node::start);
+            for (Node node : nodes) {
+                assertThat(node.message("The module farm has different <what>"))
+                        .contains("rules", other.name());
+            }
+        } finally {
+            servers.allStopped();
+            configure();
+        }
     }
 }

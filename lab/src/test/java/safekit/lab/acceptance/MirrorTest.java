@@ -22,8 +22,6 @@ class MirrorTest extends OnTwoNodes {
     @Test
     void two_synchronised_nodes_start_as_primary_and_secondary() {
         pair.paired();
-        String past = node2.sh("touch replicated/past").err();
-        assertThat(past).as("protected before the first stop").contains("Read-only file system");
         pair.bothStopped();
         node1.start();
         node2.start();

@@ -55,16 +55,18 @@ class RunningConfigTest extends OnTwoNodes {
 
     /** Replaces what both nodes check and monitor, and applies it. */
     private void monitor(String checkers, String processes) {
+        pair.nodes().forEach(node -> monitor(node, checkers, processes));
+    }
+
+    private static void monitor(Node node, String checkers, String processes) {
         String all =
                 "<check>%s</check>\\n<errd polltimer=\"1s\">%s</errd>\\n"
                         .formatted(checkers, processes);
-        for (Node node : pair.nodes()) {
-            node.sh(
-                            "sed -i -e '/<check>/d' -e '/<errd /d' -e 's#<failover#%s&#' %s"
-                                    .formatted(all, FILE))
-                    .orThrow();
-            node.order("config");
-        }
+        node.sh(
+                        "sed -i -e '/<check>/d' -e '/<errd /d' -e 's#<failover#%s&#' %s"
+                                .formatted(all, FILE))
+                .orThrow();
+        node.order("config");
     }
 
     private static String tcp(String ident, int port, String action) {
@@ -121,7 +123,8 @@ class RunningConfigTest extends OnTwoNodes {
             assertThat(pair.verify(client).lost()).isEmpty();
         }
         pair.nodes().forEach(node -> node.neverLogged(ANY_STATE));
-        monitor(tcp("none", 1, "stop"), "");
+        // Not on node2: it takes over at once, and refuses a configuration meanwhile.
+        monitor(node1, tcp("none", 1, "stop"), "");
         node1.logged("Action stop from failover rule t_none").becomes("STOP NotReady");
         pair.bothStopped();
         pair.configure(MODULE);
@@ -179,6 +182,7 @@ class RunningConfigTest extends OnTwoNodes {
         assertThat(node1.attempt("config").err())
                 .contains("pulse or timeout of the heartbeats change, which can be while");
         node2.stop().becomes("STOP NotReady");
+        node1.becomes("ALONE Ready");
         pair.nodes().forEach(node -> node.order("config"));
         node2.start().becomes("SECOND Ready");
         node1.neverLogged(STOP_PRIM);
@@ -278,7 +282,7 @@ class RunningConfigTest extends OnTwoNodes {
         node1.sh("echo " + text + " > " + key).orThrow();
         node1.order("config"); // node1 serves meanwhile.
         node2.becomes("SECOND Ready");
-        node1.neverLogged(STOP_PRIM);
+        node1.becomes("PRIM Ready").neverLogged(STOP_PRIM);
         node1.safekit("module", "genkey", "-m", "notes").orThrow();
         assertThat(node1.attempt("config").err())
                 .contains(

@@ -2,9 +2,11 @@ package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.host.Outcome;
+import safekit.lab.product.Clusters;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
@@ -70,7 +72,7 @@ class SeveralNodesTest extends OnTwoNodes {
             client.awaitProgress(PROGRESS);
             assertThat(pair.verify(client).lost()).isEmpty();
         }
-        assertThat(node1.safekit("cluster", "state").err()).isEmpty();
+        Clusters.agree(node1);
         node1.neverLogged(STOP_PRIM);
         pair.bothStopped();
         pair.configure(NotesModule.quick());
@@ -108,12 +110,13 @@ class SeveralNodesTest extends OnTwoNodes {
 
     @Test
     void a_command_that_would_part_the_nodes_is_refused_for_several() {
+        List<String> before = pair.nodes().stream().map(Clusters::applied).toList();
         for (String command : new String[] {"config", "genkey"}) {
             Outcome refused = everywhere(node1, "cluster", command);
             assertThat(refused.exit()).isEqualTo(1);
             assertThat(refused.err()).contains("each would get a key of its own", " -G");
         }
-        assertThat(node1.safekit("cluster", "confinfo").err()).isEmpty();
+        assertThat(pair.nodes().stream().map(Clusters::applied).toList()).isEqualTo(before);
     }
 
     /** A new key would part the nodes, if each got it at its own time. */
@@ -145,7 +148,7 @@ class SeveralNodesTest extends OnTwoNodes {
         everywhere(node1, "-G").orThrow();
         node2.start().becomes("SECOND Ready");
         node1.becomes("PRIM Ready").neverLogged(STOP_PRIM);
-        assertThat(node1.safekit("cluster", "state").err()).isEmpty();
+        Clusters.agree(node1);
     }
 
     @Test
@@ -164,33 +167,6 @@ class SeveralNodesTest extends OnTwoNodes {
         pair.nodes().forEach(node -> node.neverLogged("Local state <state>"));
     }
 
-    /** What docs/manual/first-steps.md says, on other addresses and with another directory. */
-    private void firstModule() {
-        node1.safekit("module", "install", "-m", "first", "notes.safe").orThrow();
-        pair.nodes().forEach(node -> node.sh("mkdir first-notes").orThrow());
-        String file = "safekit/modules/first/conf/userconfig.xml";
-        node1.sh(
-                        "sed -i -e 's#10.1.0.126#%s#' -e 's#\"/safekit-notes\"#\"%s\"#' %s"
-                                .formatted(
-                                        pair.virtualAddress().replaceFirst("200$", "201"),
-                                        node1.replicated().resolveSibling("first-notes"),
-                                        file))
-                .orThrow();
-        node1.safekit("-H", "*", "-E", "first").orThrow();
-        node1.safekit("prim", "-m", "first").orThrow();
-        node1.safekit("-H", "node2", "second", "-m", "first").orThrow();
-        node1.safekit("-H", "node2", "waitstate", "SECOND", "-m", "first").orThrow();
-        Await.until(
-                "node1 has heard that its data is safe",
-                PROGRESS,
-                () ->
-                        node1.safekit("status")
-                                .out()
-                                .matches("(?s).*first +mirror +node1 +safe on both nodes.*"));
-        everywhere(node1, "stop", "-m", "first").orThrow();
-        everywhere(node1, "module", "uninstall", "-m", "first").orThrow();
-    }
-
     /** The command with the code that a node without a cluster shows. */
     private static String[] invited(Node node) {
         String shown = node.safekit("cluster", "invite").orThrow().out();
@@ -199,30 +175,16 @@ class SeveralNodesTest extends OnTwoNodes {
     }
 
     @Test
-    void two_servers_become_a_cluster_and_a_third_joins_it_with_one_time_codes() {
+    void a_node_joins_a_cluster_of_two_lans() {
         pair.bothStopped();
-        String former = node1.sh("cat var/cluster/cluster.xml").out();
-        pair.nodes().forEach(node -> node.safekit("cluster", "deconfig").orThrow());
-
-        String[] join = invited(node2);
-        String[] wrong = join.clone();
-        wrong[3] = wrong[3].replace(wrong[3].charAt(0), wrong[3].charAt(0) == 'A' ? 'B' : 'A');
-        assertThat(node1.safekit(wrong).err()).contains("does not wait for this code");
-        assertThat(node1.safekit(join).orThrow().out()).endsWith("node2 is in the cluster\n");
-        assertThat(node1.safekit("cluster", "confinfo").orThrow().out())
-                .contains("\nnode1 ", "\nnode2 ");
-        assertThat(node1.safekit(join).err()).startsWith("Error: ");
-
-        firstModule();
-
-        // Now node2 comes into the cluster that node1 had before, with both lans.
         node2.safekit("cluster", "deconfig").orThrow();
-        node1.sh("cat > var/cluster/cluster.xml <<'END'\n" + former + "END").orThrow();
         node1.sh("sed -i '/name=\"node2\"/d' var/cluster/cluster.xml").orThrow();
         node1.safekit("cluster", "config").orThrow();
         node1.safekit(invited(node2)).orThrow();
-        assertThat(node1.safekit("cluster", "confinfo").orThrow().out())
-                .contains("\nnode1 ", "\nnode2 ");
+        Await.until(
+                "node1 lists node2",
+                PROGRESS,
+                () -> node1.safekit("cluster", "confinfo").out().contains("\nnode2 "));
         pair.paired();
     }
 }

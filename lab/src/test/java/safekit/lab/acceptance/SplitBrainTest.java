@@ -41,4 +41,25 @@ class SplitBrainTest extends OnTwoNodes {
         assertThat(node2.sh("ls replicated").out()).contains("of1").doesNotContain("of2");
         pair.becomesEqual();
     }
+
+    @Test
+    void nodes_that_were_stopped_before_they_met_again_say_what_to_type() {
+        pair.paired();
+        pair.lab().cut(Cut.between("node1", "node2"));
+        pair.nodes().forEach(node -> node.becomes("ALONE Ready"));
+        node2.sh("echo only > replicated/only2").orThrow();
+        pair.nodes().forEach(node -> node.stop().becomes("STOP NotReady"));
+        pair.lab().heal();
+        for (var node : pair.nodes()) {
+            node.start().logged("This server and <node> have both served alone<advice>");
+        }
+        Await.until(
+                "status says it too",
+                PROGRESS,
+                () -> node1.safekit("status").out().contains("have each served alone"));
+        node1.stop().prim();
+        node2.becomes("SECOND Ready");
+        assertThat(node2.sh("grep -rl only2 var/modules/notes/quarantine").out()).isNotEmpty();
+        pair.becomesEqual();
+    }
 }

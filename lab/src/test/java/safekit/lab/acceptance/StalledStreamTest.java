@@ -7,6 +7,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import safekit.lab.host.Await;
 import safekit.lab.host.Cut;
 import safekit.lab.product.NotesModule;
 
@@ -53,12 +54,19 @@ class StalledStreamTest extends OnTwoNodes {
         pair.paired();
         try (var client = pair.client()) {
             client.awaitProgress(PROGRESS);
-            node1.mark();
+            pair.mark();
             LocalDateTime cut = LocalDateTime.now(ZoneId.systemDefault());
             pair.lab().cut(onPrivateLan(Cut.Traffic.ALL));
             client.awaitProgress(PROGRESS);
-            String told = "node2 is heard, but nothing comes from it on the replication network";
-            node1.logged(told + ". Test the network <how>").becomes("ALONE Ready");
+            String told =
+                    "<node> is heard, but nothing comes from it on the replication network."
+                            + " Test the network <how>";
+            // Both nodes wait equally long, and the first one ends the pair.
+            Await.until(
+                    "the node that notices it says so",
+                    PROGRESS,
+                    () -> pair.nodes().stream().anyMatch(node -> !node.messages(told).isEmpty()));
+            node1.logged("Local state ALONE Ready");
             LocalDateTime alone = node1.times("Local state ALONE Ready").getLast();
             assertThat(Duration.between(cut, alone)).isLessThan(Duration.ofSeconds(LOCK_SECONDS));
             pair.lab().heal();

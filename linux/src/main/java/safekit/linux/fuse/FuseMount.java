@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.linux.file.LowerTree;
+import safekit.linux.file.SecurityLabel;
 import safekit.linux.mount.Detach;
 import safekit.linux.mount.FuseConnections;
 import safekit.linux.mount.Mount;
@@ -90,7 +91,8 @@ public final class FuseMount implements Closeable {
                         + session.descriptor()
                         + ",rootmode=40000,user_id=0,group_id=0,allow_other,default_permissions"
                         + ",max_read="
-                        + Exchange.MAXIMUM_WRITE;
+                        + Exchange.MAXIMUM_WRITE
+                        + SecurityLabel.of(tree).mountOption();
         try {
             MountCalls.mount("safekit:" + module, directory, TYPE, restrictions(tree), data);
         } catch (CallFailed failed) {

@@ -2,6 +2,7 @@ package safekit.linux.fuse;
 
 import safekit.linux.sys.Errno;
 import safekit.linux.sys.Memory;
+import safekit.linux.sys.ResourceLimits;
 
 /**
  * Answers the first request, in which the kernel offers its features: says which of them we use.
@@ -15,7 +16,7 @@ final class Negotiation {
     private static final int MAXIMUM_READAHEAD = 1 << 20;
     private static final int MAXIMUM_BACKGROUND = 64;
     private static final int CONGESTION = 48;
-    private static final int PAGES = Exchange.MAXIMUM_WRITE / 4096;
+    private static final int PAGES = Exchange.MAXIMUM_WRITE / ResourceLimits.pageSize();
 
     private static final int FLAGS_2 = 16;
     private static final int PASSTHROUGH = 1 << (37 - 32);

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import safekit.linux.sys.CallFailed;
 
 /**
  * Aborts connections between FUSE mounts and their servers. A connection is named by the minor
@@ -24,15 +25,31 @@ public final class FuseConnections {
      * @return whether there was such a connection
      */
     public static boolean abort(int minor) throws IOException {
-        if (MountTable.read().top(CONTROL) == null) {
-            MountCalls.mount("fusectl", CONTROL, "fusectl");
-        }
+        mountControl();
         Path abort = CONTROL.resolve(Integer.toString(minor)).resolve("abort");
         try {
             Files.writeString(abort, "1", StandardCharsets.US_ASCII, StandardOpenOption.WRITE);
             return true;
         } catch (NoSuchFileException gone) {
             return false;
+        }
+    }
+
+    /** Whether {@link #abort} can work on this machine. */
+    static boolean areControlled() throws IOException {
+        try {
+            mountControl();
+        } catch (CallFailed notAllowed) {
+            return false;
+        }
+        Mount control = MountTable.read().top(CONTROL);
+        return control != null && !control.options().contains("ro");
+    }
+
+    /** Systemd mounts it at boot; in a container nobody does. */
+    private static void mountControl() throws IOException {
+        if (MountTable.read().top(CONTROL) == null) {
+            MountCalls.mount("fusectl", CONTROL, "fusectl");
         }
     }
 }

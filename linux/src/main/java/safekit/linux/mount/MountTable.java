@@ -81,11 +81,28 @@ public record MountTable(List<Mount> mounts) {
         List<Mount> stack =
                 mounts.stream().filter(mount -> mount.point().equals(path.toString())).toList();
         for (Mount mount : stack) {
-            if (stack.stream().noneMatch(other -> other.parent() == mount.id())) {
+            boolean covered = stack.stream().anyMatch(other -> other.parent() == mount.id());
+            if (!covered && !isHidden(mount)) {
                 return mount;
             }
         }
         return null;
+    }
+
+    /**
+     * Whether nobody reaches this mount, because another one lies over a directory above it: in a
+     * container, for instance, the machine's /sys is still there below the container's own.
+     */
+    private boolean isHidden(Mount mount) {
+        Path point = Path.of(mount.point());
+        for (Mount other : mounts) {
+            boolean above = !other.point().equals(mount.point()) && point.startsWith(other.point());
+            if (above && other.parent() == mount.parent() && other.id() != mount.parent()) {
+                return true;
+            }
+        }
+        Mount parent = byId(mount.parent());
+        return parent != null && parent.id() != mount.id() && isHidden(parent);
     }
 
     /** The mount with that number, null when this process does not see it. */

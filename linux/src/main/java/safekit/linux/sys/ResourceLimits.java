@@ -2,13 +2,20 @@ package safekit.linux.sys;
 
 import java.lang.invoke.MethodHandle;
 
-/** Reads and raises limits of this process. */
+/** Reads and raises limits of this process, and tells the size of a page. */
 public final class ResourceLimits {
     private static final int OPEN_FILES = 7;
+    private static final int PAGE_SIZE = 30;
+    private static final MethodHandle SYSCONF = Native.function("sysconf", 1);
     private static final MethodHandle GETRLIMIT = Native.function("getrlimit", 2);
     private static final MethodHandle SETRLIMIT = Native.function("setrlimit", 2);
 
     private ResourceLimits() {}
+
+    /** Bytes of a page of memory: 4096, on some arm64 kernels 65,536. */
+    public static int pageSize() {
+        return Call.toInt(SYSCONF, PAGE_SIZE);
+    }
 
     /** How many files this process may have open. */
     public static long openFiles() {

@@ -43,6 +43,24 @@ class MountTableTest {
     }
 
     @Test
+    void a_mount_below_a_covered_directory_is_not_reached() throws Exception {
+        String container =
+                """
+                20 1 254:0 / / rw - ext4 /dev/vda rw
+                21 20 0:22 / /sys rw - sysfs sysfs rw
+                22 21 0:44 / /sys/fs/fuse/connections rw - fusectl fusectl rw
+                40 21 0:22 / /sys ro - sysfs sysfs rw
+                """;
+        Path control = Path.of("/sys/fs/fuse/connections");
+        assertThat(MountTable.parse(container).top(control)).isNull();
+        String own = "41 40 0:44 / /sys/fs/fuse/connections ro - fusectl fusectl rw";
+        assertThat(MountTable.parse(container + own).top(control))
+                .isNotNull()
+                .returns(41, Mount::id);
+        assertThat(MountTable.parse(container).top(Path.of("/sys"))).returns(40, Mount::id);
+    }
+
+    @Test
     void mounts_below_a_directory_are_found() throws Exception {
         assertThat(MountTable.parse(TEXT).below(Path.of("/data x\\y")))
                 .extracting(Mount::id)

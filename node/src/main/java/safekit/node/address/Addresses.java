@@ -4,11 +4,11 @@ import java.io.IOException;
 
 /**
  * Gives this node the virtual addresses of a module and takes them away. The thread that runs the
- * steps of transitions calls {@link #expect} and {@link #take}.
+ * steps of transitions calls {@link #expect} and {@link #claim}.
  */
 public interface Addresses {
     /**
-     * Announces that {@link #take} follows soon. So the question whether somebody else has the
+     * Announces that {@link #claim} follows soon. So the question whether somebody else has the
      * addresses can be asked already. Returns at once.
      */
     void expect();
@@ -17,7 +17,7 @@ public interface Addresses {
      * Checks that nobody else has the addresses, sets and announces them. Fails with the reason
      * when one of them cannot be taken.
      */
-    void take() throws IOException;
+    void claim() throws IOException;
 
     /** Announces the addresses once more; returns at once. */
     default void announceAgain() {}
@@ -40,7 +40,7 @@ public interface Addresses {
                 public void expect() {}
 
                 @Override
-                public void take() {}
+                public void claim() {}
 
                 @Override
                 public void drop() {}

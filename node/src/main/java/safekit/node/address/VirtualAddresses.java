@@ -142,7 +142,7 @@ public final class VirtualAddresses implements Addresses {
     }
 
     @Override
-    public void take() throws IOException {
+    public void claim() throws IOException {
         FutureTask<List<Planned>> asked = expected;
         expected = null;
         List<Planned> all = asked == null ? probed() : answered(asked);

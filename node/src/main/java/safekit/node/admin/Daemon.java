@@ -32,6 +32,7 @@ import safekit.node.command.Commands;
 import safekit.node.command.DataVerbs;
 import safekit.node.command.DeliveryVerbs;
 import safekit.node.command.FarmVerbs;
+import safekit.node.command.InitVerbs;
 import safekit.node.command.InstallVerbs;
 import safekit.node.command.ModuleVerbs;
 import safekit.node.command.ProcessVerbs;
@@ -40,6 +41,7 @@ import safekit.node.command.RfsVerbs;
 import safekit.node.command.StateVerbs;
 import safekit.node.command.StatusVerb;
 import safekit.node.command.SwitchVerbs;
+import safekit.node.command.UpgradeVerbs;
 import safekit.node.command.WhatIfVerb;
 import safekit.node.command.WhyVerb;
 import safekit.node.home.Home;
@@ -47,6 +49,7 @@ import safekit.node.home.ModuleHome;
 import safekit.node.install.ConfigSignature;
 import safekit.node.install.Configuration;
 import safekit.node.install.Modules;
+import safekit.node.link.MissedConfigurations;
 import safekit.node.link.NodeOrders;
 import safekit.node.local.CommandFailed;
 import safekit.node.local.LocalServer;
@@ -90,6 +93,7 @@ final class Daemon implements AutoCloseable {
     private final Commands commands;
     private final NodeOrders orders;
     private final DeliveryVerbs deliveries;
+    private final MissedConfigurations missed;
     private final ModuleSight sight;
     private final ModuleConditions conditions;
     private final BootMark bootMark;
@@ -125,6 +129,22 @@ final class Daemon implements AutoCloseable {
         @Override
         public Set<String> behind(String cluster) {
             return sight.behind(cluster);
+        }
+    }
+
+    /** What deliveries of configurations need to know of the other nodes. */
+    private record Heard(ClusterMembers members) implements DeliveryVerbs.Elsewhere {
+        @Override
+        public boolean isOff(String node) {
+            return members.isOff(node);
+        }
+
+        @Override
+        public long edition(String module) {
+            return members.others().stream()
+                    .mapToLong(table -> table.editions().getOrDefault(module, 0L))
+                    .max()
+                    .orElse(0);
         }
     }
 
@@ -177,28 +197,43 @@ final class Daemon implements AutoCloseable {
                         this::idsElsewhere,
                         this::publish,
                         nodes);
-        this.bootStarts = new BootStarts(modules, supervisor, later);
+        this.deliveries =
+                new DeliveryVerbs(
+                        home,
+                        modules,
+                        cluster,
+                        supervisor,
+                        installVerbs,
+                        this::publish,
+                        new Heard(members));
+        this.missed = new MissedConfigurations(home, cluster, members, deliveries, commands);
+        this.bootStarts = new BootStarts(modules, supervisor, later, missed::beforeStart);
         this.moduleVerbs =
                 new ModuleVerbs(modules, supervisor, bootStarts, states, stops, parts.records());
+        this.orders = new NodeOrders(home, commands, deliveries::pack, cluster, members::isOff);
+        register(parts.records(), nodes);
+    }
+
+    private void register(Records records, KnownNodes nodes) {
         installVerbs.register(commands);
-        this.deliveries = new DeliveryVerbs(home, modules, cluster, supervisor, installVerbs);
         deliveries.register(commands);
-        this.orders = new NodeOrders(home, commands, deliveries::pack, cluster);
         moduleVerbs.register(commands);
-        new RfsVerbs(modules, supervisor, parts.records()).register(commands);
+        new RfsVerbs(modules, supervisor, records).register(commands);
         new DataVerbs(modules, supervisor).register(commands);
-        new SwitchVerbs(modules, supervisor, parts.records()).register(commands);
+        new SwitchVerbs(modules, supervisor, records).register(commands);
         new ProcessVerbs(home).register(commands);
         new FarmVerbs(modules, supervisor).register(commands);
         new AddressVerbs(modules, supervisor).register(commands);
+        new InitVerbs(modules).register(commands);
         new ClusterVerbs(home, cluster, modules, supervisor, nodes).register(commands);
         new QuarantineVerbs(modules, supervisor).register(commands);
-        new WhatIfVerb(modules, supervisor, states, parts.records()).register(commands);
-        new StatusVerb(home, modules, cluster, nodes, conditions, supervisor.questions())
-                .register(commands);
-        new WhyVerb(modules, parts.records()).register(commands);
-        new StateVerbs(modules, supervisor, states, parts.records(), members::refused)
-                .register(commands);
+        new WhatIfVerb(modules, supervisor, states, records).register(commands);
+        var status =
+                new StatusVerb(home, modules, cluster, nodes, conditions, supervisor.questions());
+        status.register(commands);
+        new UpgradeVerbs(home, status, bootStarts::awaits).register(commands);
+        new WhyVerb(modules, records).register(commands);
+        new StateVerbs(modules, supervisor, states, records, members::refused).register(commands);
     }
 
     /**
@@ -218,6 +253,7 @@ final class Daemon implements AutoCloseable {
         bootStarts.note(boot, bootMark.exists());
         bootMark.set();
         bootStarts.begin();
+        orders.recover();
         return LocalServer.open(home.controlSocket(), orders);
     }
 
@@ -246,6 +282,7 @@ final class Daemon implements AutoCloseable {
                         System.Logger.Level.ERROR,
                         "the cluster is not used yet: {0}",
                         e.sentence());
+                orders.listen(cluster.waiting());
             }
             Future<?> _ = later.schedule(this::loadLater, 1, TimeUnit.SECONDS);
         }
@@ -296,6 +333,7 @@ final class Daemon implements AutoCloseable {
 
     private void heardOfNodes() {
         pairs.heard();
+        missed.heard();
     }
 
     /**
@@ -363,7 +401,10 @@ final class Daemon implements AutoCloseable {
                                 SharedSettings.of(config, ModuleKey.ownId(module))));
             }
         }
-        return new MemberTable(confinfo, table).installed(modules.installed()).peers(pairs.peers());
+        return new MemberTable(confinfo, table)
+                .installed(modules.installed())
+                .peers(pairs.peers())
+                .editions(deliveries.editions().numbers());
     }
 
     @Override

@@ -40,7 +40,7 @@ public final class Main {
         Security.setProperty("networkaddress.cache.negative.ttl", "0");
         Home home = new Home(Path.of(arguments[0]), Path.of(arguments[1]));
         Files.createDirectories(home.var());
-        try (ProcessLock alone = ProcessLock.take(home.lock(), ProcessIdentity.own().print())) {
+        try (ProcessLock alone = ProcessLock.acquire(home.lock(), ProcessIdentity.own().print())) {
             if (alone == null) {
                 System.err.println("Error: another safeadmin runs on " + home.var());
                 System.exit(1);

@@ -82,7 +82,7 @@ public final class Checkers implements AutoCloseable {
      * Takes another configuration. Checkers that did not change go on. New ones have the value
      * init, and begin with the next {@link #show}.
      */
-    public void take(List<Checker> next) {
+    public void reconfigure(List<Checker> next) {
         var present = entries.stream().map(entry -> entry.checker).toList();
         var change = Replacement.of(present, next);
         change.ended().forEach(this::end);

@@ -8,6 +8,8 @@ import java.io.InputStream;
 import java.net.Socket;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import safekit.core.config.module.checker.Checker;
 import safekit.node.web.PublicPages;
 
@@ -18,6 +20,7 @@ import safekit.node.web.PublicPages;
 final class ModuleProbe implements Probe {
     private static final int LONGEST_HEAD = 16_384;
     private static final int LONGEST_EPOCH = 64;
+    private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] ([0-9]{3})( .*)?");
 
     private final Checker.Module module;
     private final TcpProbe connection;
@@ -56,9 +59,18 @@ final class ModuleProbe implements Probe {
         return head.substring(0, Math.max(0, head.indexOf("\r\n\r\n")));
     }
 
-    private static Answer answer(List<String> head) {
-        boolean ready = !head.isEmpty() && head.getFirst().matches("HTTP/1\\.[01] 200( .*)?");
-        return ready ? new Answer(true, epoch(head), "") : DOWN;
+    private Answer answer(List<String> head) {
+        String host = module.to().address().host();
+        Matcher status = STATUS.matcher(head.isEmpty() ? "" : head.getFirst());
+        if (!status.matches()) {
+            return Answer.down("the answer of %s is not HTTP".formatted(host));
+        }
+        String code = status.group(1);
+        return code.equals("200")
+                ? new Answer(true, epoch(head), "")
+                : Answer.down(
+                        "the module %s is not ready on %s (HTTP %s)"
+                                .formatted(module.name(), host, code));
     }
 
     private static String epoch(List<String> head) {

@@ -20,6 +20,15 @@ final class PingProbe implements Probe {
     public Answer ask() throws IOException {
         Limit limit = Limit.in(to.timeout());
         InetAddress address = host.address(TcpProbe.forName(to));
-        return Answer.of(Echo.answers(address, Duration.ofMillis(limit.millis())));
+        return answer(Echo.answers(address, Duration.ofMillis(limit.millis())));
+    }
+
+    /** What follows when the echo has come, or has not. */
+    Answer answer(boolean echoed) {
+        return echoed
+                ? UP
+                : Answer.down(
+                        "%s answers no ping within %d ms"
+                                .formatted(to.address().host(), to.timeout().toMillis()));
     }
 }

@@ -18,10 +18,6 @@ interface Probe {
         static Answer down(String why) {
             return new Answer(false, "", why);
         }
-
-        static Answer of(boolean good) {
-            return good ? UP : DOWN;
-        }
     }
 
     /** Asks the question. An exception counts as a failure, and its message is the reason. */

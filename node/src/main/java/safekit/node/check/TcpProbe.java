@@ -23,8 +23,8 @@ final class TcpProbe implements Probe {
 
     @Override
     public Answer ask() throws IOException {
-        try (Socket socket = open(Limit.in(to.timeout()))) {
-            return Answer.of(socket.isConnected());
+        try (Socket _ = open(Limit.in(to.timeout()))) {
+            return UP;
         }
     }
 

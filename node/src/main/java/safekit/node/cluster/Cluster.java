@@ -52,6 +52,22 @@ public record Cluster(
         }
     }
 
+    /**
+     * This cluster with the names and addresses of another configuration, which its nodes do not
+     * have yet: they still listen on the port that they have.
+     */
+    public Cluster movedTo(ClusterConfig next, String itsOwnNode) {
+        var reached =
+                new ClusterConfig(
+                        config.port(),
+                        next.pulse(),
+                        next.mlostCount(),
+                        next.slostCount(),
+                        next.lans(),
+                        next.source());
+        return new Cluster(reached, itsOwnNode, signature, key, formerKey);
+    }
+
     /** The position of this node in the cluster. */
     public int ownIndex() {
         return config.nodes().indexOf(ownNode);

@@ -42,6 +42,9 @@ public final class ClusterCommands {
     /** Why this node does not use the cluster that was applied; empty when it does. */
     private volatile String missing = "";
 
+    /** The cluster that waits for this node's network; null when none does. */
+    private @Nullable Cluster waiting;
+
     /** Is told when another cluster is applied. */
     @FunctionalInterface
     public interface Change {
@@ -73,6 +76,7 @@ public final class ClusterCommands {
                 missing =
                         "the cluster is configured, and waits for this node's network: "
                                 + unknown.sentence();
+                waiting = new Cluster(config, "", applied.signature(), applied.key());
                 throw unknown;
             }
         }
@@ -81,6 +85,14 @@ public final class ClusterCommands {
     /** The applied cluster; null when there is none. */
     public synchronized @Nullable Cluster current() {
         return current;
+    }
+
+    /**
+     * The cluster that was applied when this machine has no address of it any more: it gets the
+     * next one from the other nodes. Null when there is none, or when it is in effect.
+     */
+    public synchronized @Nullable Cluster waiting() {
+        return current == null ? waiting : null;
     }
 
     /** The applied cluster. The command fails when there is none. */
@@ -189,26 +201,45 @@ public final class ClusterCommands {
      * What other nodes need to come into the cluster that is edited on this node.
      *
      * @param zip as {@code cluster.zip}
-     * @param nodes the names of its nodes
+     * @param inEffect whether it is the cluster that this node has already
      */
-    public record Content(Bytes zip, List<String> nodes) {
-        public Content {
-            nodes = List.copyOf(nodes);
+    public record Content(
+            Bytes zip, String xml, ClusterConfig config, Cluster.Key key, boolean inEffect) {
+        /** The signature that nodes have once they have applied it. */
+        public String signature() {
+            return ClusterFiles.signature(xml, key.bytes());
         }
+    }
+
+    /** Reads what {@link #pack} had made, and what this node has not applied yet. */
+    public static Content unpack(Path zip) throws IOException, CommandFailed {
+        ClusterFiles.Packed packed = ClusterFiles.readZip(zip);
+        ClusterConfig config = checked(zip.toString(), packed.xml(), new Quiet());
+        return new Content(
+                Bytes.copyOf(Files.readAllBytes(zip)), packed.xml(), config, packed.key(), false);
     }
 
     /**
      * Checks the cluster.xml in place and packs it with the key of the cluster, or the one that
      * {@code genkey} has left. A first cluster gets a new key.
      */
-    public synchronized Content pack(Answer answer) throws IOException, CommandFailed {
-        Edited edited = edited(answer);
+    public Content pack(Answer answer) throws IOException, CommandFailed {
+        return pack(edited(answer).xml(), answer);
+    }
+
+    /** Does the same with this text in place of cluster.xml. */
+    public synchronized Content pack(String xml, Answer answer) throws IOException, CommandFailed {
         byte[] key = files.readKey();
-        if (key == null && files.readApplied() == null) {
+        ClusterFiles.Applied applied = files.readApplied();
+        if (key == null && applied == null) {
             key = ClusterFiles.newKey();
         }
         return new Content(
-                Bytes.copyOf(ClusterFiles.zipped(edited.xml(), key)), edited.config().nodes());
+                Bytes.copyOf(ClusterFiles.zipped(xml, key)),
+                xml,
+                checked(files.xml().toString(), xml, new Told(answer)),
+                new Cluster.Key(key),
+                applied != null && applied.signature().equals(ClusterFiles.signature(xml, key)));
     }
 
     /** The cluster.xml that administrators edit, and what it says. */
@@ -225,19 +256,26 @@ public final class ClusterCommands {
         return Files.exists(files.xml());
     }
 
-    /** Replaces the cluster.xml in place; null removes it. Nothing is applied. */
-    public void edit(@Nullable String xml) throws IOException {
+    /**
+     * Replaces the cluster.xml in place; null removes it. Nothing is applied.
+     *
+     * @return the text before; null when there was no file
+     */
+    public @Nullable String edit(@Nullable String xml) throws IOException {
+        String before = isEdited() ? Files.readString(files.xml()) : null;
         if (xml == null) {
             Files.deleteIfExists(files.xml());
         } else {
             files.writeXml(xml);
         }
+        return before;
     }
 
     /** Does {@code cluster deconfig}. The caller has made sure that no module runs. */
     public synchronized void deconfig() throws IOException {
         files.removeAll();
         missing = "";
+        waiting = null;
         current = null;
         changed.to(null);
     }

@@ -54,6 +54,7 @@ final class ClusterLink implements Conversation.Listener, TableExchange.Sender {
     private volatile Map<Integer, MemberTable> others = Map.of();
     private volatile long alive;
     private volatile long members;
+    private volatile long begun = System.nanoTime();
 
     /** What this node can tell about a silent node from its last datagram. */
     private record Hint(long at, String sentence) {}
@@ -98,6 +99,7 @@ final class ClusterLink implements Conversation.Listener, TableExchange.Sender {
     }
 
     void start() {
+        begun = System.nanoTime();
         conversation.start();
         search.start();
     }
@@ -175,6 +177,25 @@ final class ClusterLink implements Conversation.Listener, TableExchange.Sender {
         Hint hint = hints.get(node);
         long patience = setup.membership().followerLost() * setup.membership().pulseNanos();
         return hint == null || System.nanoTime() - hint.at() > patience ? null : hint;
+    }
+
+    boolean isOff(String node) {
+        int index = nodes.indexOf(node);
+        return index >= 0
+                && ((alive >>> index) & 1) == 0
+                && lately(index) == null
+                && lately(STRANGER) == null;
+    }
+
+    boolean isSettled() {
+        if (others.size() == nodes.size() - 1) {
+            return true;
+        }
+        Membership.Settings patience = setup.membership();
+        long pulses = (System.nanoTime() - begun) / patience.pulseNanos();
+        boolean allKnown =
+                Long.bitCount(alive | 1L << setup.identity().node()) <= others.size() + 1;
+        return allKnown && pulses >= patience.leaderLost();
     }
 
     long refused() {

@@ -138,6 +138,19 @@ public final class ClusterMembers implements AutoCloseable {
         return link == null ? Map.of() : link.silent();
     }
 
+    /** Whether nothing at all is heard of this node, so that it must be off or cut off. */
+    public synchronized boolean isOff(String node) {
+        return link != null && link.isOff(node);
+    }
+
+    /**
+     * Whether each other node has told what it has, or is not there. For some seconds after the
+     * start that is not known.
+     */
+    public synchronized boolean isSettled() {
+        return link == null || link.isSettled();
+    }
+
     /** How many datagrams were refused, in all clusters since the start. */
     public synchronized long refused() {
         return refusedBefore + (link == null ? 0 : link.refused());

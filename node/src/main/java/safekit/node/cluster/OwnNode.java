@@ -64,6 +64,12 @@ public final class OwnNode {
         return names;
     }
 
+    /** The name of the only node with an address of this machine; without one, another name. */
+    public static String name(ClusterConfig config, String otherwise) throws SocketException {
+        Set<String> names = candidates(config, localAddresses());
+        return names.size() == 1 ? names.iterator().next() : otherwise;
+    }
+
     /** The IP address; null when it is a name that cannot be resolved. */
     public static @Nullable IpAddress resolve(HostAddress address) {
         if (address.literal() != null) {

@@ -15,6 +15,7 @@ import safekit.core.farm.MemberTable;
 import safekit.core.local.LocalMessage.Request;
 import safekit.core.mirror.Command;
 import safekit.core.mirror.Order;
+import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.disk.DurableFile;
 import safekit.node.home.Home;
@@ -27,6 +28,9 @@ import safekit.node.table.KnownNodes;
 
 /** The commands {@code safekit cluster ...}. */
 public final class ClusterVerbs {
+    /** The exit code of {@code cluster take} on a node that has got a third cluster meanwhile. */
+    public static final int SUPERSEDED = 2;
+
     private static final String STOP_MODULES = "stopmodules";
 
     private final Home home;
@@ -62,7 +66,8 @@ public final class ClusterVerbs {
         commands.modify("cluster deconfig", this::deconfig);
         commands.modify("cluster genkey", (call, answer) -> cluster.key(true, answer));
         commands.modify("cluster delkey", (call, answer) -> cluster.key(false, answer));
-        commands.modify("cluster take", this::take);
+        commands.modifyWithCode("cluster take", this::receive);
+        commands.look("cluster mayleave", this::mayLeave);
         commands.look("cluster confcheck", this::confcheck);
         commands.look("cluster confinfo", this::confinfo);
         commands.look("cluster state", this::state);
@@ -73,20 +78,18 @@ public final class ClusterVerbs {
      * {@code check} it only fails when that would fail, and reserves the cluster until it is
      * applied or {@code release} comes.
      */
-    private void take(Invocation call, Answer answer) throws IOException, CommandFailed {
+    private int receive(Invocation call, Answer answer) throws IOException, CommandFailed {
         String delivery = call.required("delivery");
         if (call.has("release")) {
             reserved.updateAndGet(
                     now -> now != null && now.delivery().equals(delivery) ? null : now);
-            return;
+            return 0;
         }
-        Reservation other = reserved.get();
-        if (other != null && !other.delivery().equals(delivery) && other.isValid()) {
-            throw new CommandFailed(
-                    "%s gives the nodes another cluster.xml just now: try again when that has ended"
-                            .formatted(other.author()));
+        // Only a delivery that goes on after an interruption says what it replaces.
+        if (call.option("before") != null && !signature().equals(call.text("before"))) {
+            return signature().equals(call.text("after")) ? 0 : SUPERSEDED;
         }
-        reserved.set(new Reservation(delivery, call.author(), System.nanoTime()));
+        reserve(delivery, call.author());
         Path zip = Files.createTempFile(home.cluster(), "delivered", ".zip");
         try {
             DurableFile.writePrivately(zip, decoded(call));
@@ -101,8 +104,30 @@ public final class ClusterVerbs {
                 apply(call, zip, answer);
                 reserved.set(null);
             }
+            return 0;
         } finally {
             Files.deleteIfExists(zip);
+        }
+    }
+
+    private String signature() throws CommandFailed {
+        Cluster waiting = cluster.waiting();
+        return (waiting == null ? cluster.required() : waiting).signature();
+    }
+
+    /** Lets nobody else change the cluster for now. Fails when somebody else does. */
+    private void reserve(String delivery, String author) throws CommandFailed {
+        var mine = new Reservation(delivery, author, System.nanoTime());
+        Reservation holder =
+                reserved.updateAndGet(
+                        now ->
+                                now == null || now.delivery().equals(delivery) || !now.isValid()
+                                        ? mine
+                                        : now);
+        if (holder != null && !holder.delivery().equals(delivery)) {
+            throw new CommandFailed(
+                    "%s gives the nodes another cluster.xml just now: try again when that has ended"
+                            .formatted(holder.author()));
         }
     }
 
@@ -125,7 +150,12 @@ public final class ClusterVerbs {
     }
 
     private void config(Invocation call, Answer answer) throws IOException, CommandFailed {
-        apply(call, call.file("file"), answer);
+        reserve("", call.author());
+        try {
+            apply(call, call.file("file"), answer);
+        } finally {
+            reserved.set(null);
+        }
     }
 
     private void apply(Invocation call, @Nullable Path file, Answer answer)
@@ -185,9 +215,27 @@ public final class ClusterVerbs {
     }
 
     private void stop(String module, String why) throws IOException {
+        supervisor.questions().awaitProcess(module);
+        if (!supervisor.runs(module)) {
+            return;
+        }
         Request order = OrderWords.request(Order.by("safeadmin", Command.stop));
         supervisor.questions().ask(module, Request.of("safeadmin", "printe", why), output -> {});
         supervisor.questions().ask(module, order, output -> {});
+    }
+
+    /**
+     * Fails when this node cannot leave the cluster. It leaves after the others have checked their
+     * cluster.xml. This is no option of {@code cluster deconfig}, because a node of a version
+     * without it would ignore the option and leave at once.
+     */
+    private void mayLeave(Invocation call, Answer answer) throws CommandFailed {
+        List<String> running = supervisor.running();
+        if (!running.isEmpty() && !call.has(STOP_MODULES)) {
+            throw new CommandFailed(
+                    "it would stop %s: safekit -H NODES -G --stop-modules does so"
+                            .formatted(String.join(", ", running)));
+        }
     }
 
     private void deconfig(Invocation call, Answer answer) throws IOException, CommandFailed {

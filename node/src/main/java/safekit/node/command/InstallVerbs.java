@@ -23,6 +23,7 @@ import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.install.Configuration;
 import safekit.node.install.FreedDirectories;
+import safekit.node.install.History;
 import safekit.node.install.Installation;
 import safekit.node.install.Modules;
 import safekit.node.install.PortList;
@@ -48,6 +49,7 @@ public final class InstallVerbs {
     private final Modules modules;
     private final Installation installation;
     private final Configuration configuration;
+    private final History history;
     private final ClusterCommands cluster;
     private final Supervisor supervisor;
     private final Stops stops;
@@ -56,7 +58,7 @@ public final class InstallVerbs {
     private final Runnable published;
     private final KnownNodes nodes;
     private final ReentrantLock one = new ReentrantLock();
-    private Reservation reservation = _ -> {};
+    private @Nullable Reservation reservation;
 
     public InstallVerbs(
             Home home,
@@ -71,6 +73,7 @@ public final class InstallVerbs {
         this.modules = modules;
         this.installation = new Installation(home, modules);
         this.configuration = new Configuration(home, modules);
+        this.history = new History(home);
         this.cluster = cluster;
         this.supervisor = supervisor;
         this.stops = stops;
@@ -82,12 +85,27 @@ public final class InstallVerbs {
 
     public void register(Commands commands) {
         commands.modify("module install", free(alone(this::install)));
-        commands.modify("module uninstall", free(stopped("uninstall", alone(this::uninstall))));
+        commands.modify(
+                "module uninstall", free(changing(stopped("uninstall", alone(this::uninstall)))));
         commands.modify("module genkey", alone((call, answer) -> key(call, true)));
         commands.modify("module delkey", alone((call, answer) -> key(call, false)));
-        commands.modify("config", free(this::configure));
-        commands.modify("deconfig", free(this::deconfigure));
+        commands.modify("config", free(changing(this::configure)));
+        commands.modify("deconfig", free(changing(this::deconfigure)));
         commands.look("confcheck", this::confcheck);
+        commands.look(
+                "confhistory",
+                (call, answer) ->
+                        history.lines(modules.required(call.module())).forEach(answer::line));
+        commands.query(
+                "confdiff",
+                (call, answer) ->
+                        history.difference(
+                                        modules.required(call.module()),
+                                        call.option("date"),
+                                        answer)
+                                ? 1
+                                : 0);
+        commands.modify("confrestore", free(alone(this::restore)));
         commands.look(
                 "confinfo",
                 (call, answer) -> configuration.confinfo(call.module()).forEach(answer::line));
@@ -101,10 +119,13 @@ public final class InstallVerbs {
         commands.look("module getports", this::ports);
     }
 
-    /** Refuses a command when somebody else works on its module. */
-    @FunctionalInterface
+    /** Knows what other nodes do with the same module. */
     interface Reservation {
+        /** Refuses a command when somebody else works on its module. */
         void check(Invocation call) throws IOException, CommandFailed;
+
+        /** The command has given the module another active configuration, or none. */
+        void changed(Invocation call) throws IOException, CommandFailed;
     }
 
     /** From now on this decides whether a module may be changed. */
@@ -114,8 +135,20 @@ public final class InstallVerbs {
 
     private Commands.Act free(Commands.Act act) {
         return (call, answer) -> {
-            reservation.check(call);
+            if (reservation != null) {
+                reservation.check(call);
+            }
             act.run(call, answer);
+        };
+    }
+
+    private Commands.Act changing(Commands.Act act) {
+        return (call, answer) -> {
+            act.run(call, answer);
+            if (reservation != null) {
+                reservation.changed(call);
+                published.run();
+            }
         };
     }
 
@@ -201,6 +234,10 @@ public final class InstallVerbs {
                 name,
                 () -> {
                     List<Path> directories = release(name, answer);
+                    if (call.has("discard")) { // It was never finished: init undoes its own work.
+                        installation.discard(name, directories);
+                        return;
+                    }
                     Path keyless = installation.uninstall(name, directories);
                     if (keyless != null) {
                         answer.error(
@@ -216,6 +253,8 @@ public final class InstallVerbs {
         String name = call.module();
         ModuleHome module = modules.required(name);
         Cluster applied = cluster.required();
+        // A process that starts reads the configuration, and could keep one that is then refused.
+        supervisor.questions().awaitProcess(name);
         if (supervisor.runs(name)) {
             if (call.has("peer")) {
                 nameWhileRunning(module, call.text("peer"));
@@ -227,6 +266,7 @@ public final class InstallVerbs {
                     () -> {
                         configuration.config(
                                 name, applied, call.request().environment(), user, answer);
+                        history.keep(module, call.author());
                         switches.addAll(UserSetting.reset(module));
                     });
             supervisor.settings().pulses().reconfigured(name, supervisor.settings());
@@ -252,6 +292,7 @@ public final class InstallVerbs {
                             call.request().environment(),
                             Configuration.User.NOBODY,
                             answer);
+                    history.keep(module, call.author());
                     AddressVerbs.remove(module, before);
                     UserSetting.reset(module);
                     supervisor.settings().bootConfigured(module);
@@ -355,6 +396,14 @@ public final class InstallVerbs {
             FreedDirectories.distrust(module);
         }
         return before;
+    }
+
+    private void restore(Invocation call, Answer answer) throws IOException, CommandFailed {
+        ModuleHome module = modules.required(call.module());
+        history.restore(module, call.required("date"), call.author());
+        answer.line(
+                "%1$s has the files of %2$s again; to apply them: safekit config -m %3$s"
+                        .formatted(module.current(), call.text("date"), module.name()));
     }
 
     private void confcheck(Invocation call, Answer answer) throws IOException, CommandFailed {

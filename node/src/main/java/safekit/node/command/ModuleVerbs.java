@@ -111,10 +111,18 @@ public final class ModuleVerbs {
             }
             return order(command, call, answer);
         }
+        boolean awaited = boots.awaits(name);
+        stops.await(name, command.name(), () -> boots.prepare(name));
         long mark = records.lastLine(name);
-        supervisor.start(
-                name,
-                new Order(command, call.has("fullsync"), author(call), false, "").withSince(since));
+        var order = new Order(command, call.has("fullsync"), author(call), false, "");
+        try {
+            supervisor.start(name, order.withSince(since));
+        } catch (CommandFailed refused) {
+            if (awaited && command == Command.start && supervisor.runs(name)) {
+                return 0; // It has started by itself, after the same wait.
+            }
+            throw refused;
+        }
         WasStarted.of(module).set();
         var decision = new StartDecision(supervisor, states, records);
         if (command == Command.start) {

@@ -289,7 +289,8 @@ public final class StateVerbs {
         return kernel;
     }
 
-    private static String version() {
+    /** The version of this safeadmin. */
+    static String version() {
         String version = StateVerbs.class.getPackage().getImplementationVersion();
         return version == null ? "development" : version;
     }

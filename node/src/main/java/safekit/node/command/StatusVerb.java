@@ -103,7 +103,8 @@ public final class StatusVerb {
         return known;
     }
 
-    private List<Member.Known> own() throws IOException {
+    /** The modules of this node, each with its condition at this moment. */
+    List<Member.Known> own() throws IOException {
         var running = new TreeMap<String, String>();
         for (String name : modules.configured()) {
             running.put(name, said(name));

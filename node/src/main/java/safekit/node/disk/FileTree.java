@@ -105,4 +105,17 @@ public final class FileTree {
     private static byte[] absolute(Path path) {
         return path.toAbsolutePath().toString().getBytes(StandardCharsets.UTF_8);
     }
+
+    /** Deletes a directory, but for one of its entries: when that exists, the two stay. */
+    public static void deleteAround(Path kept) throws IOException {
+        if (!Files.exists(kept)) {
+            delete(parent(kept));
+            return;
+        }
+        try (Stream<Path> entries = Files.list(parent(kept))) {
+            for (Path entry : entries.filter(each -> !each.equals(kept)).toList()) {
+                delete(entry);
+            }
+        }
+    }
 }

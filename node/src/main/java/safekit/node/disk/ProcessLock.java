@@ -27,7 +27,7 @@ public final class ProcessLock implements AutoCloseable {
      *
      * @param holder a line that names this process for those who find the lock taken
      */
-    public static @Nullable ProcessLock take(Path file, String holder) throws IOException {
+    public static @Nullable ProcessLock acquire(Path file, String holder) throws IOException {
         FileChannel channel =
                 FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         ProcessLock taken = null;

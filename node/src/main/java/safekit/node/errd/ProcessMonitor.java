@@ -111,7 +111,7 @@ public final class ProcessMonitor implements AutoCloseable {
      * Takes another configuration. Elements that did not change go on. New ones have the value
      * init, and are watched after the next {@link #show}.
      */
-    public void take(Errd errd) {
+    public void reconfigure(Errd errd) {
         var change =
                 Replacement.of(
                         entries.stream().map(entry -> entry.process).toList(), errd.processes());

@@ -134,7 +134,7 @@ final class Balancer implements FarmLink.Listener {
     }
 
     /** Loads the rules, then sets the addresses. */
-    void take() throws IOException {
+    void claim() throws IOException {
         thread.await(
                 () -> {
                     arrive();

@@ -15,9 +15,9 @@ import safekit.linux.net.Nft;
  * and rules in the kernel give each client to one of them.
  *
  * <p>In the order of a module's life: {@link #start} with the process, so that the members know
- * each other early; {@link #take} and {@link #open} on entering UP; {@link #close} and, once it
+ * each other early; {@link #claim} and {@link #open} on entering UP; {@link #close} and, once it
  * says so, {@link #drop} on leaving; {@link #end} before the process ends. Methods may be called by
- * any thread; {@code take}, {@code drop} and {@code end} block for a moment.
+ * any thread; {@code claim}, {@code drop} and {@code end} block for a moment.
  */
 public final class FarmTraffic {
     /** Connections that are still open so long after {@link #close} are cut off. */
@@ -156,10 +156,10 @@ public final class FarmTraffic {
      * Sets the addresses. Before {@link #open} this node answers no client, and sends packets on to
      * the members.
      */
-    public synchronized void take() throws IOException {
+    public synchronized void claim() throws IOException {
         taken = true;
         dropped = false;
-        balancer.take();
+        balancer.claim();
         serving = true;
     }
 

@@ -119,7 +119,7 @@ record CheckedConfiguration(@Nullable ModuleConfig usable, List<Finding> finding
     }
 
     /** Warns when scripts are missing that most applications need. */
-    private static List<Finding> scripts(String file, ModuleConfig config, Path scripts)
+    static List<Finding> scripts(String file, ModuleConfig config, Path scripts)
             throws IOException {
         Findings findings = new Findings(file);
         User user = config.user();

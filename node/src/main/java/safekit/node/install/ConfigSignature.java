@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.TreeMap;
 import safekit.core.base.Check;
 import safekit.node.disk.FileTree;
@@ -30,25 +31,29 @@ public record ConfigSignature(String hex, long date) {
 
     /** Computes the signature of a configuration in this directory. */
     public static ConfigSignature of(Path directory) throws IOException {
+        MessageDigest all = sha256();
+        long date = 0;
+        for (Path file : files(directory)) {
+            byte[] name = directory.relativize(file).toString().getBytes(StandardCharsets.UTF_8);
+            all.update(sha256().digest(name));
+            all.update(content(file));
+            date = Math.max(date, Files.getLastModifiedTime(file).toMillis() / 1000);
+        }
+        return new ConfigSignature(HexFormat.of().formatHex(all.digest()), date);
+    }
+
+    /** The files that count, sorted by name. */
+    static List<Path> files(Path directory) throws IOException {
         TreeMap<String, Path> files = new TreeMap<>();
         for (String part : new String[] {"bin", "conf"}) {
             for (Path file : FileTree.files(directory.resolve(part))) {
-                files.put(directory.relativize(file).toString(), file);
+                if (!isWritten(file)) {
+                    files.put(directory.relativize(file).toString(), file);
+                }
             }
         }
         files.remove(COMPLETE);
-        MessageDigest all = sha256();
-        long date = 0;
-        for (var entry : files.entrySet()) {
-            if (isWritten(entry.getValue())) {
-                continue;
-            }
-            byte[] name = entry.getKey().getBytes(StandardCharsets.UTF_8);
-            all.update(sha256().digest(name));
-            all.update(content(entry.getValue()));
-            date = Math.max(date, Files.getLastModifiedTime(entry.getValue()).toMillis() / 1000);
-        }
-        return new ConfigSignature(HexFormat.of().formatHex(all.digest()), date);
+        return List.copyOf(files.values());
     }
 
     private static boolean isWritten(Path file) throws IOException {

@@ -3,15 +3,9 @@ package safekit.node.install;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDateTime;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.Finding;
 import safekit.core.config.module.ModuleConfig;
@@ -32,9 +26,6 @@ import safekit.node.local.CommandFailed;
  * change.
  */
 public final class Configuration {
-    private static final int KEPT = 3;
-    private static final DateTimeFormatter FILE_DATE =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd_HH-mm-ss");
 
     /** Uses the configuration while it is replaced. */
     public interface User {
@@ -45,7 +36,7 @@ public final class Configuration {
                     public void admit(ModuleHome module, ModuleConfig next) {}
 
                     @Override
-                    public void take() {}
+                    public void reconfigure() {}
                 };
 
         /**
@@ -58,7 +49,7 @@ public final class Configuration {
          * Takes over the configuration that is active now. When this fails, the former one becomes
          * active again.
          */
-        void take() throws IOException, CommandFailed;
+        void reconfigure() throws IOException, CommandFailed;
     }
 
     private final Home home;
@@ -96,7 +87,7 @@ public final class Configuration {
         boolean taken = false;
         try {
             script(module, module.userBin(), "postconfig", config, answer);
-            user.take();
+            user.reconfigure();
             taken = true;
         } finally {
             if (!taken) {
@@ -104,7 +95,6 @@ public final class Configuration {
             }
         }
         tree.commit(!user.equals(User.NOBODY));
-        keep(module);
     }
 
     /** Checks the configuration that administrators edit and returns it. Changes nothing. */
@@ -207,25 +197,6 @@ public final class Configuration {
         int code = CommandScript.run(module, directory, name, config, List.of(), answer);
         if (code != 0) {
             throw new CommandFailed("the script %s ended with %d".formatted(name, code));
-        }
-    }
-
-    /** Keeps this configuration as one of the last three. */
-    private void keep(ModuleHome module) throws IOException {
-        Path directory = home.safe().resolve("modules").resolve(Modules.LAST_CONFIGURATIONS);
-        String date = FILE_DATE.format(LocalDateTime.now(ZoneId.systemDefault()));
-        ModuleArchive.pack(
-                module.current(), directory.resolve(module.name() + "_" + date + ".safe"));
-        String mine =
-                Pattern.quote(module.name()) + "_\\d{4}-\\d\\d-\\d\\d_\\d\\d-\\d\\d-\\d\\d\\.safe";
-        try (Stream<Path> files = Files.list(directory)) {
-            List<Path> kept =
-                    files.filter(file -> file.getFileName().toString().matches(mine))
-                            .sorted(Comparator.reverseOrder())
-                            .toList();
-            for (Path surplus : kept.subList(Math.min(KEPT, kept.size()), kept.size())) {
-                Files.delete(surplus);
-            }
         }
     }
 }

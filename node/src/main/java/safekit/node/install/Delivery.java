@@ -7,7 +7,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.Base64;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import safekit.core.bytes.Bytes;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.service.Mode;
 import safekit.node.disk.DurableFile;
@@ -44,12 +43,14 @@ public final class Delivery {
      * @param key the text of the key file; empty when the module has no key of its own
      * @param mirror whether it is a mirror, which has two nodes
      */
-    public record Content(int id, Bytes archive, String key, boolean mirror) {
-        /** Packs the configuration that administrators edit. */
+    public record Content(int id, Path archive, String key, boolean mirror) {
+        /** Packs the configuration that administrators edit. The caller deletes the archive. */
         public static Content of(Home home, Modules modules, ModuleHome module)
                 throws IOException, CommandFailed {
             ModuleConfig edited = Configuration.readable(module, System.getenv());
-            Path file = home.var().resolve("deliveries").resolve(module.name() + ".sent");
+            Path sent = Files.createDirectories(home.var().resolve("deliveries"));
+            Path file = Files.createTempFile(sent, module.name(), ".sent");
+            boolean packed = false;
             try {
                 ModuleArchive.pack(module.current(), file);
                 if (Files.size(file) > LARGEST) {
@@ -58,15 +59,21 @@ public final class Delivery {
                                     .formatted(module.current(), LARGEST >> 20));
                 }
                 Path key = module.current().resolve(KEY);
-                return new Content(
-                        modules.id(module),
-                        Bytes.copyOf(Files.readAllBytes(file)),
-                        Files.exists(key)
-                                ? Base64.getEncoder().encodeToString(Files.readAllBytes(key))
-                                : "",
-                        edited != null && edited.mode() == Mode.MIRROR);
+                var content =
+                        new Content(
+                                modules.id(module),
+                                file,
+                                Files.exists(key)
+                                        ? Base64.getEncoder()
+                                                .encodeToString(Files.readAllBytes(key))
+                                        : "",
+                                edited != null && edited.mode() == Mode.MIRROR);
+                packed = true;
+                return content;
             } finally {
-                Files.deleteIfExists(file);
+                if (!packed) {
+                    Files.deleteIfExists(file);
+                }
             }
         }
     }
@@ -75,10 +82,8 @@ public final class Delivery {
      * Puts the package in place of the configuration that administrators edit.
      *
      * @param id of the module, if it is not installed here
-     * @return whether the module is new on this node
      */
-    public boolean put(Path archive, @Nullable String key, int id)
-            throws IOException, CommandFailed {
+    public void put(Path archive, @Nullable String key, int id) throws IOException, CommandFailed {
         Path draft = module.current().resolveSibling("." + module.name() + ".new");
         FileTree.delete(draft);
         try {
@@ -98,12 +103,10 @@ public final class Delivery {
         } finally {
             FileTree.delete(draft);
         }
-        boolean fresh = !modules.isInstalled(module.name());
-        if (fresh) {
+        if (!modules.isInstalled(module.name())) {
             Files.createDirectories(module.userVar());
             modules.writeId(module, id);
         }
-        return fresh;
     }
 
     /**
@@ -117,7 +120,7 @@ public final class Delivery {
             Files.move(former, module.current(), StandardCopyOption.ATOMIC_MOVE);
         } else if (fresh) {
             FileTree.delete(module.current());
-            FileTree.delete(module.userVar());
+            FileTree.deleteAround(module.quarantine()); // An earlier module may have left it.
         }
         DurableFile.syncDirectory(FileTree.parent(module.current()));
     }
@@ -146,8 +149,8 @@ public final class Delivery {
         }
     }
 
-    /** Settles what was not finished when safeadmin died. */
-    public static void settleAll(Home home, Modules modules) throws IOException {
+    /** Settles what was not finished when safeadmin died, and has no number to ask others for. */
+    public static void settleAll(Home home, Modules modules, Editions editions) throws IOException {
         Path directory = home.safe().resolve("modules");
         if (!Files.isDirectory(directory)) {
             return;
@@ -157,10 +160,18 @@ public final class Delivery {
                 String name = file.getFileName().toString();
                 if (name.startsWith(".") && name.endsWith(FORMER)) {
                     String module = name.substring(1, name.length() - FORMER.length());
-                    new Delivery(modules, home.module(module)).settle();
+                    if (!editions.isDoubtful(module)) {
+                        new Delivery(modules, home.module(module)).settle();
+                        editions.drop(module);
+                    }
                 }
             }
         }
+    }
+
+    /** Whether the files that administrators edit differ from the active configuration. */
+    public boolean isEdited() throws IOException {
+        return Files.exists(module.current()) && !signature(module.current()).equals(active());
     }
 
     /** The signature of the active configuration; empty when there is none. */

@@ -1,6 +1,8 @@
 package safekit.node.install;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -10,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 import safekit.node.disk.DurableFile;
 import safekit.node.disk.FileTree;
@@ -82,6 +86,20 @@ public final class Installation {
         return new Installed(chosen, archive, isBackup);
     }
 
+    /** The userconfig.xml in a {@code .safe} file, which is searched as {@link #install} does. */
+    public String template(String file) throws IOException, CommandFailed {
+        Path archive = find(file);
+        try (var zip = new ZipFile(archive.toFile())) {
+            ZipEntry entry = zip.getEntry("conf/userconfig.xml");
+            if (entry == null) {
+                throw new CommandFailed(archive + " holds no conf/userconfig.xml");
+            }
+            try (InputStream in = zip.getInputStream(entry)) {
+                return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            }
+        }
+    }
+
     /**
      * Packs the module into a backup in Application_Modules/backup and removes all its files. The
      * caller has deconfigured it.
@@ -96,10 +114,22 @@ public final class Installation {
         Path backup = home.applicationModules().resolve(BACKUPS).resolve(name + ".safe");
         boolean hasKey = Files.exists(module.current().resolve(KEY));
         ModuleArchive.pack(module.current(), backup);
-        FileTree.delete(module.current());
-        FreedDirectories.unmark(directories);
+        discard(name, directories);
         FileTree.delete(module.userVar());
         return hasKey ? backup : null;
+    }
+
+    /**
+     * Removes all files of a module without a backup, which would replace the one of an earlier
+     * module with this name. The quarantines of that one stay too. The caller has deconfigured it.
+     *
+     * @param directories see {@link #uninstall}
+     */
+    public void discard(String name, List<Path> directories) throws IOException, CommandFailed {
+        ModuleHome module = modules.required(name);
+        FileTree.delete(module.current());
+        FreedDirectories.unmark(directories);
+        FileTree.deleteAround(module.quarantine());
     }
 
     /** Gives a stopped module another id, and so other ports. */

@@ -74,10 +74,16 @@ final class ModuleArchive {
      * Packs {@code conf}, {@code bin}, {@code web} and manifest.xml of a module. Keys are left out.
      */
     static void pack(Path directory, Path archive) throws IOException {
+        pack(directory, archive, "");
+    }
+
+    /** Does the same, with a comment that zip programs show. */
+    static void pack(Path directory, Path archive, String comment) throws IOException {
         Files.createDirectories(FileTree.parent(archive));
         Path draft = archive.resolveSibling("." + archive.getFileName() + ".new");
         try (OutputStream out = Files.newOutputStream(draft);
                 ZipOutputStream zip = new ZipOutputStream(out)) {
+            zip.setComment(comment);
             for (Path file : FileTree.files(directory)) {
                 String name = directory.relativize(file).toString();
                 if (!name.startsWith("conf/modulekey.")) {
@@ -88,6 +94,7 @@ final class ModuleArchive {
                 }
             }
         }
+        FileTree.sync(draft);
         Files.move(draft, archive, StandardCopyOption.REPLACE_EXISTING);
         DurableFile.syncDirectory(FileTree.parent(archive));
     }

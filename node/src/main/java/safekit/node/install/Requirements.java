@@ -13,7 +13,9 @@ import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.config.module.service.Mode;
 import safekit.core.script.Family;
 import safekit.linux.file.LowerTree;
+import safekit.linux.file.SecurityLabel;
 import safekit.linux.fuse.FuseMount;
+import safekit.linux.mount.Machine;
 import safekit.linux.mount.Mount;
 import safekit.linux.mount.MountTable;
 import safekit.node.home.ModuleHome;
@@ -31,7 +33,9 @@ public final class Requirements {
     public static String unmet(ModuleHome module, ModuleConfig config) throws IOException {
         String file = module.safeconf().toString();
         for (Finding finding : directories(file, config)) {
-            return "%s (%s)".formatted(finding.what(), finding.howToCorrect());
+            if (finding.isError()) {
+                return "%s (%s)".formatted(finding.what(), finding.howToCorrect());
+            }
         }
         for (Finding finding : scripts(file, config, module.userBin())) {
             return "%s (%s)".formatted(finding.what(), finding.howToCorrect());
@@ -73,9 +77,24 @@ public final class Requirements {
         return null;
     }
 
-    /** Checks that each replicated directory exists, and that nothing is mounted below it. */
+    /**
+     * Checks that this machine can replicate directories, that each of them exists, and that
+     * nothing is mounted below it.
+     */
     static List<Finding> directories(String file, ModuleConfig config) throws IOException {
         Findings findings = new Findings(file);
+        if (!config.directories().isEmpty()) {
+            ReplicatedDirectory first = config.directories().getFirst();
+            for (Machine.Lack lack : Machine.read().lacks()) {
+                if (lack.hinders()) {
+                    findings.error(
+                            first.source().at(), lack.what(), lack.why(), lack.howToCorrect());
+                } else {
+                    findings.warning(
+                            first.source().at(), lack.what(), lack.why(), lack.howToCorrect());
+                }
+            }
+        }
         MountTable mounts = MountTable.read();
         for (ReplicatedDirectory replicated : config.directories()) {
             Path directory = Path.of(replicated.directory());
@@ -111,32 +130,38 @@ public final class Requirements {
                         "replicate the mount point itself, or unmount it");
                 continue;
             }
-            String refusal = fileSystem(real);
-            if (!refusal.isEmpty()) {
-                findings.error(
-                        replicated.source().of("dir"),
-                        refusal,
-                        "files are found by handles, which each file system writes in its own way",
-                        "mount another file system at " + real);
-            }
+            files(findings, replicated, real);
         }
         return findings.inReadingOrder();
     }
 
     /**
-     * Why files in this directory cannot be replicated; empty when they can. A directory that the
-     * product has mounted was checked before.
+     * Checks that files in this directory can be replicated and used. A directory that the product
+     * has mounted was checked before.
      */
-    private static String fileSystem(Path directory) throws IOException {
+    private static void files(Findings findings, ReplicatedDirectory replicated, Path directory)
+            throws IOException {
         Mount top = MountTable.read().top(directory);
         if (top != null && top.type().equals(FuseMount.TYPE)) {
-            return "";
+            return;
         }
-        try {
-            LowerTree.open(directory).close();
-            return "";
+        try (LowerTree tree = LowerTree.open(directory)) {
+            SecurityLabel label = SecurityLabel.of(tree);
+            if (label.isNobodys()) {
+                findings.warning(
+                        replicated.source().of("dir"),
+                        "SELinux keeps confined services out of %s: its label is %s"
+                                .formatted(directory, label.text()),
+                        "MariaDB needs the type mysqld_db_t, PostgreSQL postgresql_db_t",
+                        "semanage fcontext -a -t TYPE '%1$s(/.*)?' && restorecon -R %1$s"
+                                .formatted(directory));
+            }
         } catch (IOException refused) {
-            return String.valueOf(refused.getMessage());
+            findings.error(
+                    replicated.source().of("dir"),
+                    String.valueOf(refused.getMessage()),
+                    "files are found by handles, which each file system writes in its own way",
+                    "mount another file system at " + directory);
         }
     }
 }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.VirtualHost;
+import safekit.node.disk.FileTree;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.CommandFailed;
@@ -51,6 +52,7 @@ final class VirtualHosts {
                                     quoted("" + shown),
                                     quoted("" + own));
             Files.writeString(scripts.resolve(name.envFile()), text);
+            FileTree.sync(scripts.resolve(name.envFile()));
         }
     }
 
@@ -63,6 +65,7 @@ final class VirtualHosts {
         Path draft = own.resolveSibling(LIBRARY + ".new");
         Files.createDirectories(module.userVar());
         Files.copy(library, draft, StandardCopyOption.REPLACE_EXISTING);
+        FileTree.sync(draft);
         Files.move(draft, own, StandardCopyOption.ATOMIC_MOVE);
         return own;
     }

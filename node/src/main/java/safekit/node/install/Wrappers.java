@@ -11,6 +11,7 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.config.module.service.Mode;
 import safekit.core.script.Family;
+import safekit.node.disk.FileTree;
 import safekit.node.home.ModuleHome;
 import safekit.node.script.Scripts;
 
@@ -41,6 +42,7 @@ final class Wrappers {
         Path file = scripts.resolve(module.name() + "_" + what + "_wrapper.sh");
         Files.writeString(file, text);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+        FileTree.sync(file);
     }
 
     private String start() throws IOException {

@@ -2,7 +2,6 @@ package safekit.node.link;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
@@ -26,60 +25,93 @@ final class ClusterJoin {
     private final @Nullable Cluster now;
     private final ClusterCommands clusters;
     private final Answer.Handler here;
+    private final String user;
 
     /**
      * @param now the cluster of this node; null when it has none
      * @param here runs a command on this node
+     * @param user who gives the commands
      */
-    ClusterJoin(Home home, @Nullable Cluster now, ClusterCommands clusters, Answer.Handler here) {
+    ClusterJoin(
+            Home home,
+            @Nullable Cluster now,
+            ClusterCommands clusters,
+            Answer.Handler here,
+            String user) {
         this.home = home;
         this.now = now;
         this.clusters = clusters;
         this.here = here;
+        this.user = user;
     }
 
-    void run(Request command, Answer answer) throws IOException, CommandFailed {
+    void run(Request command, Answer answer, ClusterDelivery.Progress progress)
+            throws IOException, CommandFailed {
         if (now == null && clusters.isEdited()) {
             Cluster _ = clusters.required(); // It fails, and says what cluster.xml waits for.
         }
         Map<String, String> options = options(command);
         ClusterCommands.Edited before = now == null ? null : clusters.edited(answer);
-        List<String> others = before == null ? List.of() : before.config().nodes();
         try (NewNode joins =
-                        NewNode.with(
-                                options.getOrDefault("address", ""),
-                                options.getOrDefault("code", ""));
-                var open = new ClusterDelivery.Sessions()) {
-            String name = joins.name(options.getOrDefault("name", ""), others);
-            if (now == null) {
-                open.add(name, joins.session());
-                open.add(Invitation.shortName(), NodeSession.here(here, answer.peer()));
-            } else {
-                var sessions = new NodeSession.Opener(home, now, here, answer.peer());
-                open.addOthers(others, sessions);
-                open.add(name, joins.session());
-                open.addThis(others, sessions);
-            }
-            clusters.edit(
+                NewNode.with(
+                        options.getOrDefault("address", ""), options.getOrDefault("code", ""))) {
+            String asked = options.getOrDefault("name", "");
+            String name = before == null ? joins.name(asked) : joins.name(asked, before.config());
+            String xml =
                     before == null
                             ? joins.firstCluster(name)
-                            : joins.joined(before.xml(), before.config(), name));
-            ClusterCommands.Content content = clusters.pack(answer);
-            var delivery = new ClusterDelivery(command, answer);
-            try {
-                delivery.check(open, content);
-            } catch (CommandFailed refused) {
-                clusters.edit(before == null ? null : before.xml());
-                throw refused;
-            }
-            delivery.apply(open, content);
+                            : joins.joined(before.xml(), before.config(), name);
+            deliver(
+                    name,
+                    joins,
+                    clusters.pack(xml, answer),
+                    new ClusterDelivery(command, answer, progress));
             if (isHeard(name)) {
                 answer.line("%s is in the cluster".formatted(name));
+                ModulesFor.node(name, home, now).forEach(answer::line);
             } else {
                 answer.error(
                         "%s has the cluster, but is not heard: with a firewall, run on both nodes: %s add"
                                 .formatted(name, home.bin().resolve("firewallcfg")));
             }
+        }
+    }
+
+    /**
+     * Gives the node the cluster, and the others too when it is another one than they have. This
+     * node comes last: until then it reaches the others.
+     */
+    private void deliver(
+            String name, NewNode joins, ClusterCommands.Content content, ClusterDelivery delivery)
+            throws IOException, CommandFailed {
+        try (var open = new ClusterDelivery.Sessions()) {
+            if (now != null && !content.inEffect()) {
+                var sessions = new NodeSession.Opener(home, now, here, user);
+                for (String node : now.config().nodes()) {
+                    if (!node.equals(name) && !sessions.isHere(node)) {
+                        open.add(node, sessions.open(node));
+                    }
+                }
+            }
+            open.add(name, joins.session());
+            if (!content.inEffect()) {
+                open.add(
+                        now == null ? Invitation.shortName() : now.ownNode(),
+                        NodeSession.here(here, user));
+            }
+            String before = clusters.edit(content.xml());
+            try {
+                delivery.check(open, content);
+            } catch (CommandFailed refused) {
+                String _ = clusters.edit(before);
+                throw refused;
+            }
+            delivery.apply(
+                    open,
+                    content,
+                    ("safekit cluster confinfo shows who has it. If %1$s is missing there, run on"
+                                    + " %1$s safekit cluster deconfig, then safekit cluster invite, and join again")
+                            .formatted(name));
         }
     }
 
@@ -102,7 +134,8 @@ final class ClusterJoin {
         return false;
     }
 
-    private static Map<String, String> options(Request command) {
+    /** The options of a command, by name. */
+    static Map<String, String> options(Request command) {
         var options = new TreeMap<String, String>();
         for (String each : command.arguments().subList(1, command.arguments().size())) {
             String[] parts = each.split("=", 2);

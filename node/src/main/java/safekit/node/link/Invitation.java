@@ -24,7 +24,8 @@ final class Invitation implements Answer.Handler {
     /** On this port a node waits that has no cluster yet. */
     static final int PORT = 4800;
 
-    private static final Duration VALID = Duration.ofMinutes(15);
+    /** How long a code is good, unless the administrator says something else. */
+    static final Duration USUAL = Duration.ofMinutes(15);
 
     /** What a node tells and takes before it has a cluster. */
     static final String WHO = "cluster who";
@@ -38,14 +39,17 @@ final class Invitation implements Answer.Handler {
     private static final int GROUP = 4;
 
     private final String code;
-    private final long until = System.nanoTime() + VALID.toNanos();
+    private final Duration valid;
+    private final long begun = System.nanoTime();
     private final Answer.Handler here;
 
     /**
      * @param here runs a command on this node
+     * @param valid how long the code is good
      */
-    Invitation(Answer.Handler here) {
+    Invitation(Answer.Handler here, Duration valid) {
         this.here = here;
+        this.valid = valid;
         var random = new SecureRandom();
         var text = new StringBuilder();
         for (int i = 0; i < LENGTH; i++) {
@@ -63,9 +67,12 @@ final class Invitation implements Answer.Handler {
     /** Shows what to type, with each address of this machine that others may reach. */
     void show(Answer answer) throws IOException {
         answer.line(
-                ("Type this within %d minutes on a node of the cluster, or on the other server of a"
-                                + " new one:")
-                        .formatted(VALID.toMinutes()));
+                ("Type this within %s on a node of the cluster, or on the other server of a new"
+                                + " one:")
+                        .formatted(
+                                valid.toSecondsPart() == 0
+                                        ? valid.toMinutes() + " minutes"
+                                        : valid.toSeconds() + " seconds"));
         for (LocalAddress own : OwnNode.localAddresses()) {
             InetAddress address = InetAddress.getByName(own.address().toString());
             if (!address.isLoopbackAddress() && !address.isLinkLocalAddress()) {
@@ -95,7 +102,7 @@ final class Invitation implements Answer.Handler {
     @Override
     public int answer(Request request, Answer answer) throws IOException {
         String verb = request.arguments().isEmpty() ? "" : request.arguments().getFirst();
-        if (System.nanoTime() - until > 0) {
+        if (System.nanoTime() - begun > valid.toNanos()) {
             answer.error("the code has expired: run safekit cluster invite again");
             return 1;
         }

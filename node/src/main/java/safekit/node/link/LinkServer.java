@@ -5,11 +5,14 @@ import java.net.InetSocketAddress;
 import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import safekit.core.bytes.Refused;
+import safekit.core.local.LocalMessage.Request;
 import safekit.core.wire.ClusterKey;
 import safekit.node.local.Answer;
 import safekit.node.local.RequestLoop;
@@ -24,6 +27,7 @@ final class LinkServer implements AutoCloseable {
     /** So many callers are served at the same time; others are turned away. */
     private static final int MOST = 64;
 
+    private static final String DEADLINE = "deadline=";
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final InetSocketAddress address;
@@ -81,7 +85,33 @@ final class LinkServer implements AutoCloseable {
         }
     }
 
+    /** The same request, but it is not carried out when it comes so long after its connection. */
+    static Request within(Duration deadline, Request request) {
+        var words = new ArrayList<>(request.arguments());
+        words.add(DEADLINE + deadline.toMillis());
+        return new Request(request.user(), request.directory(), request.environment(), words);
+    }
+
+    /** A node that stood still must not act on an order that its caller has given up. */
+    private int answerInTime(Request request, long connected, Answer answer) throws IOException {
+        long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - connected);
+        var words = new ArrayList<String>();
+        for (String word : request.arguments()) {
+            if (!word.matches(DEADLINE + "[0-9]{1,18}")) {
+                words.add(word);
+            } else if (millis >= Long.parseLong(word.substring(DEADLINE.length()))) {
+                answer.error(
+                        "Error: the command came too late and is not carried out: give it again");
+                return 1;
+            }
+        }
+        return handler.answer(
+                new Request(request.user(), request.directory(), request.environment(), words),
+                answer);
+    }
+
     private void serve(SocketChannel socket) {
+        long connected = System.nanoTime();
         try (LinkConnection connection = LinkConnection.answer(socket, key)) {
             var user = new AtomicReference<>("");
             RequestLoop.run(
@@ -90,7 +120,7 @@ final class LinkServer implements AutoCloseable {
                     new Answer(connection, user::get),
                     (request, answer) -> {
                         user.set(request.user()); // Who is not root there is not root here.
-                        return handler.answer(request, answer);
+                        return answerInTime(request, connected, answer);
                     },
                     () -> closed);
         } catch (IOException | Refused e) {

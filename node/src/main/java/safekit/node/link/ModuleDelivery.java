@@ -1,37 +1,38 @@
 package safekit.node.link;
 
 import java.io.IOException;
-import java.security.SecureRandom;
+import java.nio.file.Files;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Base64;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
-import safekit.core.local.LocalMessage.Output;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import safekit.core.delivery.Distribution;
+import safekit.core.delivery.Distribution.Step;
+import safekit.core.delivery.Held;
 import safekit.core.local.LocalMessage.Request;
 import safekit.node.install.Delivery;
 import safekit.node.local.Answer;
 import safekit.node.local.CommandFailed;
 
 /**
- * Applies the configuration that this node's administrator has edited on several nodes: on all of
- * them, or on none. First every node checks it, then one after the other makes it the active one.
- * When one of them fails, the others go back to what they had. This node comes last, because it has
- * nothing to go back to.
+ * Gives the configuration that this node's administrator has edited to several nodes: to all of
+ * them, or to none. A node that is off gets it when it returns ({@link MissedConfigurations}).
  */
 public final class ModuleDelivery {
-    private static final int PIECE = 512 << 10;
-    private static final String BEGIN = "delivery begin";
-    private static final String PART = "delivery part";
-    private static final String CHECK = "delivery check";
-    private static final String APPLY = "delivery apply";
-    private static final String UNDO = "delivery undo";
-    private static final String END = "delivery end";
+    /** A node that has just lost its power still counts as there for some seconds. */
+    private static final long DOUBT_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    private static final long AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final NodeSession.Opener sessions;
     private final Contents contents;
+    private final Predicate<String> off;
 
     /** Packs the configurations of this node's modules. */
     @FunctionalInterface
@@ -39,48 +40,52 @@ public final class ModuleDelivery {
         Delivery.Content of(String module) throws IOException, CommandFailed;
     }
 
-    ModuleDelivery(NodeSession.Opener sessions, Contents contents) {
+    /**
+     * @param off whether nothing at all is heard of a node
+     */
+    ModuleDelivery(NodeSession.Opener sessions, Contents contents, Predicate<String> off) {
         this.sessions = sessions;
         this.contents = contents;
+        this.off = off;
     }
 
-    /** Returns 0 when all nodes have the configuration, else 1, and then no node has it. */
+    /** Returns 0 when all nodes have the configuration, else fails, and then no node has it. */
     int run(List<String> nodes, Request command, Answer answer) throws IOException, CommandFailed {
         String module = value(command, "module=");
         Delivery.Content content = contents.of(module);
-        if (content.mirror() && nodes.size() > 2) {
-            throw new CommandFailed(
-                    "%1$s is a mirror, which has two nodes: name them, as in safekit -H %2$s,%3$s -E %1$s"
-                            .formatted(module, nodes.get(0), nodes.get(1)));
-        }
-        var order = new ArrayList<>(nodes);
-        order.removeIf(sessions::isHere);
-        order.addAll(nodes.stream().filter(sessions::isHere).toList());
-        var open = new LinkedHashMap<String, NodeSession>();
+        var steps = new Steps(nodes, content, new DeliverySteps(command, module, answer::pass));
         try {
-            for (String node : order) {
-                open.put(node, sessions.open(node));
+            if (content.mirror() && nodes.size() > 2) {
+                throw new CommandFailed(
+                        "%1$s is a mirror, which has two nodes: name them, as in safekit -H %2$s,%3$s -E %1$s"
+                                .formatted(module, nodes.get(0), nodes.get(1)));
             }
-            var steps = new Steps(command, module, answer);
-            String failed = steps.checked(open, content);
-            if (failed.isEmpty()) {
-                failed = steps.applied(open);
-            }
-            if (!failed.isEmpty()) {
-                steps.undo(open);
+            List<String> reached = steps.open(answer);
+            Distribution.Result result = Distribution.run(reached, sessions.ownNode(), steps);
+            if (!result.refused().isEmpty()) {
+                for (String node : result.untold()) {
+                    answer.error(
+                            "%s does not answer: it goes back to what it had when it hears this node again"
+                                    .formatted(node));
+                }
                 throw new CommandFailed(
                         "%s does not take the configuration of %s, so all nodes keep the one that they had"
-                                .formatted(failed, module));
+                                .formatted(result.refused(), module));
             }
-            steps.end(open);
             answer.line(
                     "The module %s has this configuration on %s"
-                            .formatted(module, String.join(", ", nodes)));
+                            .formatted(module, String.join(", ", reached)));
+            for (String node : nodes) {
+                if (!reached.contains(node)) {
+                    answer.line(
+                            "%s is off: it gets this configuration when it returns, before %s starts there"
+                                    .formatted(node, module));
+                }
+            }
             return 0;
         } finally {
-            for (NodeSession session : open.values()) {
-                session.close();
-            }
+            steps.close();
+            Files.deleteIfExists(content.archive());
         }
     }
 
@@ -92,104 +97,92 @@ public final class ModuleDelivery {
                 .orElseThrow(() -> new CommandFailed("-E needs the name of a module"));
     }
 
-    /** The commands of one delivery. */
-    private final class Steps {
-        private final Request command;
-        private final Answer answer;
-        private final List<String> common;
-        private final List<NodeSession> begun = new ArrayList<>();
+    /** Carries out the steps of one configuration on the nodes. */
+    private final class Steps implements Distribution.Nodes {
+        private final List<String> nodes;
+        private final Delivery.Content content;
+        private final DeliverySteps commands;
+        private final Map<String, DeliverySteps.To> open = new HashMap<>();
+        private final Set<String> begun = new HashSet<>();
+        private long known;
+        private long edition;
 
-        Steps(Request command, String module, Answer answer) {
-            this.command = command;
-            this.answer = answer;
-            String number = Long.toHexString(new SecureRandom().nextLong());
-            common = new ArrayList<>(List.of("module=" + module, "delivery=" + number));
-            command.arguments().stream()
-                    .filter(each -> each.startsWith("text=") || each.startsWith("pid="))
-                    .forEach(common::add);
+        Steps(List<String> nodes, Delivery.Content content, DeliverySteps commands) {
+            this.nodes = nodes;
+            this.content = content;
+            this.commands = commands;
         }
 
-        int ask(NodeSession to, String verb, Map<String, String> options, Consumer<Output> sink)
-                throws IOException {
-            var words = new ArrayList<>(List.of(verb));
-            words.addAll(common);
-            options.forEach((name, value) -> words.add(name + "=" + value));
-            return to.ask(
-                    new Request(command.user(), command.directory(), command.environment(), words),
-                    sink);
-        }
-
-        /** Brings the package to each node. Returns the first node that refuses it, or nothing. */
-        String checked(Map<String, NodeSession> nodes, Delivery.Content content) {
-            for (Map.Entry<String, NodeSession> each : nodes.entrySet()) {
-                if (!isDone(each, BEGIN, Map.of())) {
-                    return each.getKey();
-                }
-                begun.add(each.getValue());
-                boolean taken = sessions.isHere(each.getKey()) || isBrought(each, content);
-                var options = new LinkedHashMap<String, String>();
-                options.put("id", Integer.toString(content.id()));
-                if (!content.key().isEmpty()) {
-                    options.put("key", content.key());
-                }
-                if (!taken || !isDone(each, CHECK, options)) {
-                    return each.getKey();
+        /** Connects to all nodes, and returns those that are not off. */
+        List<String> open(Answer answer) throws CommandFailed {
+            var reached = new ArrayList<String>();
+            for (String node : nodes) {
+                NodeSession session = session(node, answer);
+                if (session != null) {
+                    open.put(node, new DeliverySteps.To(node, session));
+                    reached.add(node);
                 }
             }
-            return "";
+            if (reached.isEmpty()) {
+                throw new CommandFailed(
+                        "none of these nodes is there: %s".formatted(String.join(", ", nodes)));
+            }
+            String here = sessions.ownNode();
+            open.putIfAbsent(here, new DeliverySteps.To(here, sessions.open(here)));
+            return reached;
         }
 
-        private boolean isBrought(Map.Entry<String, NodeSession> node, Delivery.Content content) {
-            byte[] archive = content.archive().toArray();
-            for (int at = 0; at < archive.length; at += PIECE) {
-                byte[] piece =
-                        Arrays.copyOfRange(archive, at, Math.min(archive.length, at + PIECE));
-                var options = new LinkedHashMap<String, String>();
-                options.put("data", Base64.getEncoder().encodeToString(piece));
-                if (at == 0) {
-                    options.put("first", "on");
-                }
-                if (!isDone(node, PART, options)) {
-                    return false;
+        /** Returns null for a node that is off. */
+        private @Nullable NodeSession session(String node, Answer answer) throws CommandFailed {
+            long begin = System.nanoTime();
+            while (true) {
+                try {
+                    return sessions.open(node);
+                } catch (CommandFailed silent) {
+                    if (off.test(node) && nodes.size() > 1) {
+                        return null;
+                    }
+                    if (answer.isAbandoned() || System.nanoTime() - begin > DOUBT_NANOS) {
+                        throw silent; // It lives, so it must have the same as the others.
+                    }
+                    LockSupport.parkNanos(AGAIN_NANOS);
                 }
             }
-            return true;
         }
 
-        /** Applies it on one node after the other. Returns the node that fails, or nothing. */
-        String applied(Map<String, NodeSession> nodes) {
-            for (Map.Entry<String, NodeSession> each : nodes.entrySet()) {
-                if (!isDone(each, APPLY, Map.of())) {
-                    return each.getKey();
-                }
-            }
-            return "";
-        }
-
-        /** What the node says is shown with its name in front. */
-        private boolean isDone(
-                Map.Entry<String, NodeSession> node, String verb, Map<String, String> options) {
-            try {
-                Consumer<Output> sink = NodeSession.named(node.getKey(), answer);
-                return ask(node.getValue(), verb, options, sink) == 0;
-            } catch (IOException e) {
-                answer.error(node.getKey() + ": " + e.getMessage());
+        @Override
+        public boolean does(String node, Step step) {
+            DeliverySteps.To to = open.get(node);
+            if (to == null) {
                 return false;
             }
-        }
-
-        /** A node that is not told keeps the configuration all the same, some minutes later. */
-        void end(Map<String, NodeSession> nodes) {
-            nodes.entrySet().forEach(each -> isDone(each, END, Map.of()));
-        }
-
-        void undo(Map<String, NodeSession> nodes) {
-            for (Map.Entry<String, NodeSession> each : nodes.entrySet()) {
-                if (begun.contains(each.getValue()) && !isDone(each, UNDO, Map.of())) {
-                    answer.error(
-                            "%s may have the new configuration: compare with safekit cluster state"
-                                    .formatted(each.getKey()));
+            boolean here = sessions.isHere(node);
+            String giver = here ? "" : sessions.ownNode();
+            boolean gets = nodes.contains(node);
+            return switch (step) {
+                case BEGIN -> {
+                    long number = commands.begin(to, Map.of("giver", giver));
+                    known = Math.max(known, number);
+                    yield number >= 0 && begun.add(node);
                 }
+                case CHECK -> {
+                    if (edition == 0) {
+                        edition = Held.next(System.currentTimeMillis(), known);
+                    }
+                    var options = DeliverySteps.offer(edition, giver, nodes, content);
+                    yield (here || commands.bring(to, content))
+                            && commands.tell(
+                                    to, gets ? "delivery check" : "delivery hold", options);
+                }
+                case APPLY -> !gets || commands.tell(to, "delivery apply", Map.of());
+                case END -> commands.tell(to, "delivery end", Map.of());
+                case UNDO -> !begun.contains(node) || commands.tell(to, "delivery undo", Map.of());
+            };
+        }
+
+        void close() throws IOException {
+            for (DeliverySteps.To to : open.values()) {
+                to.session().close();
             }
         }
     }

@@ -89,21 +89,56 @@ final class NewNode implements AutoCloseable {
         }
     }
 
+    /** The name in a first cluster: the one that was asked for, else the name of its machine. */
+    String name(String asked) throws CommandFailed {
+        return valid(asked.isEmpty() ? hostName : asked);
+    }
+
     /**
-     * The name that the node gets: the one that was asked for, else the name of its machine.
-     *
-     * @param taken the names of the other nodes
+     * The name in a cluster. A machine with the address of one of its nodes takes the place of that
+     * node: it is the same machine with an empty disk, or another one that got its address.
      */
-    String name(String asked, List<String> taken) throws CommandFailed {
-        String name = asked.isEmpty() ? hostName : asked;
-        if (!Names.isValid(name) || taken.contains(name)) {
+    String name(String asked, ClusterConfig config) throws CommandFailed {
+        String same = sameAddress(config);
+        if (!same.isEmpty()) {
+            if (!asked.isEmpty() && !asked.equals(same)) {
+                throw new CommandFailed(
+                        "this node has the address of %s in cluster.xml: leave its name '%s' out"
+                                .formatted(same, asked));
+            }
+            return same;
+        }
+        String name = name(asked);
+        if (config.nodes().contains(name)) {
             throw new CommandFailed(
-                    "'%s' cannot be the name of the new node (%s): give another one behind the code"
-                            .formatted(
-                                    name,
-                                    taken.contains(name)
-                                            ? "a node is called so"
-                                            : "expected " + Names.EXPECTED));
+                    ("a node is called %1$s, and has another address in cluster.xml. Give the new one"
+                                    + " another name behind the code; or, if it takes the place of %1$s, its"
+                                    + " address in cluster.xml first")
+                            .formatted(name));
+        }
+        return name;
+    }
+
+    private String sameAddress(ClusterConfig config) {
+        for (Lan lan : config.lans()) {
+            for (Node node : lan.nodes()) {
+                IpAddress address = OwnNode.resolve(node.ownAddress());
+                if (address != null
+                        && addresses.stream()
+                                .map(each -> IpAddress.parse(each.split("/", 2)[0]))
+                                .anyMatch(address::equals)) {
+                    return node.name();
+                }
+            }
+        }
+        return "";
+    }
+
+    private static String valid(String name) throws CommandFailed {
+        if (!Names.isValid(name)) {
+            throw new CommandFailed(
+                    "'%s' cannot be the name of the new node (expected %s): give another one behind the code"
+                            .formatted(name, Names.EXPECTED));
         }
         return name;
     }
@@ -119,8 +154,14 @@ final class NewNode implements AutoCloseable {
         return ClusterText.ofTwo(own, connection.ownAddress(), node, address);
     }
 
-    /** The cluster.xml with the node in each lan in whose network it has an address. */
+    /**
+     * The cluster.xml with the node in each lan in whose network it has an address; as it is when
+     * the node is in it.
+     */
     String joined(String xml, ClusterConfig config, String node) throws CommandFailed {
+        if (config.nodes().contains(node)) {
+            return xml;
+        }
         var found = new LinkedHashMap<String, String>();
         var missing = new ArrayList<String>();
         for (Lan lan : config.lans()) {

@@ -32,12 +32,12 @@ interface NodeSession extends AutoCloseable {
     }
 
     /** Shows what a node says, with its name in front of each line. */
-    static Consumer<Output> named(String node, Answer answer) {
+    static Consumer<Output> named(String node, Consumer<Output> shown) {
         String name = node + ": ";
         return output -> {
             if (output.bytes().length > 0) {
                 String text = output.text().stripTrailing().replace("\n", "\n" + name);
-                answer.pass(Output.of(output.stream(), name + text + "\n"));
+                shown.accept(Output.of(output.stream(), name + text + "\n"));
             }
         };
     }
@@ -59,8 +59,18 @@ interface NodeSession extends AutoCloseable {
             this.user = user;
         }
 
+        /** The name of this node. */
+        String ownNode() {
+            return cluster.ownNode();
+        }
+
         boolean isHere(String node) {
-            return node.equals(cluster.ownNode());
+            return node.equals(ownNode());
+        }
+
+        /** Whether a node has the same addresses as one that another opener reaches. */
+        boolean meets(String node, Opener other, String itsNode) {
+            return others.addresses(node).equals(other.others.addresses(itsNode));
         }
 
         /** The user, as the logs of other nodes name it. */

@@ -7,6 +7,7 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import safekit.core.bytes.Refusal;
 import safekit.core.bytes.Refused;
@@ -42,6 +43,15 @@ final class OtherNodes {
         key = ClusterKey.of(bytes);
         byte[] former = cluster.formerKey().bytes();
         formerKey = former == null ? null : ClusterKey.of(former);
+    }
+
+    /** Where a node is reached, in the order of the lans. */
+    List<String> addresses(String node) {
+        return config.lans().stream()
+                .map(lan -> lan.node(node))
+                .filter(Objects::nonNull)
+                .map(there -> there.address().key())
+                .toList();
     }
 
     /**

@@ -8,6 +8,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.Spelling;
 import safekit.core.config.cluster.ClusterConfig;
@@ -35,6 +37,11 @@ final class SeveralNodes {
 
     private static final String ALL = "*";
 
+    /** Scripts for SafeKit 8 begin a list with {@code [http:9500]} or {@code [https]}. */
+    private static final Pattern PROTOCOL = Pattern.compile("(?i)^\\s*\\[https?(:\\d+)?\\]\\s*,");
+
+    private static final Pattern URL = Pattern.compile("(?i)https?://(\\[.+\\]|[^:/]+)(:\\d+)?/?");
+
     private final NodeSession.Opener sessions;
 
     SeveralNodes(NodeSession.Opener sessions) {
@@ -43,26 +50,22 @@ final class SeveralNodes {
 
     /**
      * The nodes that a list such as {@code node1,node2} names; {@code *} means all. A node may also
-     * be given by its address in cluster.xml.
+     * be given by its address in cluster.xml, or by a URL with one of the two.
      */
     static List<String> named(String list, ClusterConfig config) throws CommandFailed {
         if (list.strip().equals(ALL)) {
             return config.nodes();
         }
         var names = new LinkedHashSet<String>();
-        for (String each : list.split(",", -1)) {
+        for (String each : PROTOCOL.matcher(list).replaceFirst("").split(",", -1)) {
             names.add(node(each.strip(), config));
         }
         return List.copyOf(names);
     }
 
-    private static String node(String name, ClusterConfig config) throws CommandFailed {
-        if (name.contains("://") || name.startsWith("[")) {
-            throw new CommandFailed(
-                    "'%s' is an address of a web service, which this version does not have: name nodes"
-                                    .formatted(name)
-                            + " of this cluster, or \"*\" for all");
-        }
+    private static String node(String given, ClusterConfig config) throws CommandFailed {
+        Matcher url = URL.matcher(given);
+        String name = (url.matches() ? url.group(1) : given).replaceFirst("^\\[(.*)\\]$", "$1");
         if (name.isEmpty()) {
             throw new CommandFailed("-H names no node: name nodes of this cluster, or \"*\"");
         }
@@ -75,6 +78,12 @@ final class SeveralNodes {
                     return node.name();
                 }
             }
+        }
+        if (url.matches()) {
+            throw new CommandFailed(
+                    ("'%s' is no node of this cluster. Other servers are reached by a web service, which"
+                                    + " this version does not have: type the command there")
+                            .formatted(given));
         }
         String hint = Spelling.hint(name, config.nodes());
         throw new CommandFailed(
@@ -139,7 +148,11 @@ final class SeveralNodes {
         private int code() {
             try (NodeSession session = sessions.open(node)) {
                 open.set(session);
-                return session.ask(request, said::add);
+                return session.ask(
+                        sessions.isHere(node)
+                                ? request
+                                : LinkServer.within(LinkConnection.PATIENCE, request),
+                        said::add);
             } catch (CommandFailed e) {
                 said.add(Output.of(2, "Error: " + e.sentence() + "\n"));
             } catch (IOException e) {

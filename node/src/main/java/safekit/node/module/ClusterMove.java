@@ -2,6 +2,7 @@ package safekit.node.module;
 
 import java.io.IOException;
 import java.util.Collection;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -44,9 +45,10 @@ final class ClusterMove {
      *
      * @param id as in {@link ClusterSeen#applied}
      * @param nodes the module's nodes in it
+     * @param before the names that these nodes have in the cluster before
      * @param step makes the move
      */
-    record Next(long id, Collection<String> nodes, Step step) {}
+    record Next(long id, Collection<String> nodes, Map<String, String> before, Step step) {}
 
     interface Step {
         /** Moves the module. Fails with the reason; what has not moved then is tried again. */
@@ -78,7 +80,13 @@ final class ClusterMove {
             }
             return;
         }
-        var missed = new TreeSet<>(module.living());
+        Collection<String> living = module.living();
+        var missed = new TreeSet<String>();
+        for (String node : to.nodes()) {
+            if (living.contains(to.before().getOrDefault(node, node))) {
+                missed.add(node);
+            }
+        }
         missed.removeAll(seen.members());
         // Nodes that are not heard just now must meet the others when the network is back.
         missed.addAll(seen.behind());

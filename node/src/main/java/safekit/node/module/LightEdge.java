@@ -55,8 +55,8 @@ final class LightEdge
     }
 
     /** Takes the failover rules of another configuration. */
-    void take(ModuleConfig next) {
-        rules.take(ModuleRules.of(next));
+    void reconfigure(ModuleConfig next) {
+        rules.reconfigure(ModuleRules.of(next));
     }
 
     /** The present state of the automaton. */
@@ -150,7 +150,7 @@ final class LightEdge
             case Work.Script(var call) -> {
                 return parts.scripts().run(call);
             }
-            case Work.TakeAddresses _ -> traffic().take();
+            case Work.TakeAddresses _ -> traffic().claim();
             case Work.OpenTraffic _ -> {
                 traffic().open();
                 await(traffic()::joined);

@@ -3,11 +3,14 @@ package safekit.node.module;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.DisplayState;
+import safekit.core.config.cluster.ClusterChange;
+import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.light.Light;
 import safekit.core.message.LogLine;
@@ -83,7 +86,8 @@ final class LightProcess implements ModuleProcess {
         }
         edge = new LightEdge(parts, loop, config, traffic, reboot);
         long id = first == null ? 0 : first.conversation().identity().cluster();
-        cluster = new ClusterMove(this, new InCluster(), id);
+        ClusterConfig used = first == null ? null : ActiveCluster.read(home.home()).config();
+        cluster = new ClusterMove(this, new InCluster(used), id);
     }
 
     @Override
@@ -140,7 +144,7 @@ final class LightProcess implements ModuleProcess {
 
     @Override
     public void reconfigure(ModuleConfig next) {
-        edge.take(parts.take(next));
+        edge.reconfigure(parts.reconfigure(next));
     }
 
     @Override
@@ -183,20 +187,32 @@ final class LightProcess implements ModuleProcess {
      * A farm's traffic depends on the cluster. A light module only learns that the cluster changed.
      */
     private final class InCluster implements ClusterMove.Module {
+        /** The cluster in which a farm is; null for a light module. */
+        private volatile @Nullable ClusterConfig used;
+
+        InCluster(@Nullable ClusterConfig used) {
+            this.used = used;
+        }
+
         @Override
         public ClusterMove.Next read() throws IOException {
             ActiveCluster applied = ActiveCluster.read(home.home());
-            if (farm == null || traffic == null) {
-                return new ClusterMove.Next(applied.id(), List.of(), () -> {});
+            ClusterConfig before = used;
+            if (farm == null || traffic == null || before == null) {
+                return new ClusterMove.Next(applied.id(), List.of(), Map.of(), () -> {});
             }
             FarmSetup next = farm.in(moves + 1);
             next.requireAddresses();
             return new ClusterMove.Next(
-                    next.conversation().identity().cluster(), next.nodes(), () -> move(next));
+                    next.conversation().identity().cluster(),
+                    next.nodes(),
+                    ClusterChange.of(before, applied.config()).staying(),
+                    () -> move(next, applied.config()));
         }
 
-        private void move(FarmSetup next) throws IOException {
+        private void move(FarmSetup next, ClusterConfig config) throws IOException {
             Objects.requireNonNull(traffic).move(next);
+            used = config;
             moves++;
         }
 

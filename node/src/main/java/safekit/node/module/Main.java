@@ -60,7 +60,7 @@ public final class Main {
         Files.createDirectories(home.userVar());
         long incarnation = arguments.incarnation();
         String holder = ProcessIdentity.own().print() + " " + incarnation;
-        try (ProcessLock alone = ProcessLock.take(home.lock(), holder)) {
+        try (ProcessLock alone = ProcessLock.acquire(home.lock(), holder)) {
             if (alone == null || Incarnations.last(home) > incarnation) {
                 errors.println(
                         alone == null

@@ -33,7 +33,7 @@ final class MaxLoop {
     }
 
     /** Takes the limit of another configuration. The count stays. */
-    void take(Service service) {
+    void reconfigure(Service service) {
         limit = service.loopLimit();
     }
 

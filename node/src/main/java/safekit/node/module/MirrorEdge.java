@@ -98,8 +98,8 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
      * Takes the failover rules and witnesses of another configuration. The resources that rules
      * need from the peer come from {@code <failover>}, which cannot change while the module runs.
      */
-    void take(ModuleConfig next, Witnesses others) {
-        rules.take(ModuleRules.of(next));
+    void reconfigure(ModuleConfig next, Witnesses others) {
+        rules.reconfigure(ModuleRules.of(next));
         witnesses = others;
         loop.raise(now -> new Event.WitnessSet(now, others.any()));
         if (!others.any()) {
@@ -225,7 +225,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
                 means.replication().mount();
             }
             case Task.Unmount _ -> unmount();
-            case Task.TakeAddresses _ -> means.addresses().take();
+            case Task.TakeAddresses _ -> means.addresses().claim();
             case Task.DropAddresses _ -> dropAddresses();
             case Task.Reach _ -> throw new Check.BrokenInvariant("milestones stay in core");
         }

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import safekit.core.bytes.Refusal;
+import safekit.core.config.cluster.ClusterChange;
+import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.failover.Resources;
 import safekit.core.mirror.Beat;
 import safekit.core.mirror.Event;
@@ -16,6 +18,7 @@ import safekit.node.heartbeat.Listener;
 import safekit.node.heartbeat.Route;
 import safekit.node.replication.Replication;
 import safekit.node.report.ResourceBoard;
+import safekit.node.setup.ActiveCluster;
 import safekit.node.setup.ModuleSetup;
 
 /**
@@ -85,6 +88,7 @@ final class MirrorLinks implements ClusterMove.Module {
         return new ClusterMove.Next(
                 next.identity().cluster(),
                 List.of(next.nodeName(), next.peerName()),
+                ClusterChange.of(setup.cluster(), next.cluster()).staying(),
                 () -> {
                     // When the stream cannot change, the nodes must still hear each other.
                     if (!speaks.get()) {
@@ -96,9 +100,12 @@ final class MirrorLinks implements ClusterMove.Module {
     }
 
     private ModuleSetup next() throws IOException {
-        ModuleSetup next = ModuleSetup.read(setup.home(), setup.moduleId(), setup.nodeName());
+        ClusterConfig applied = ActiveCluster.read(setup.home().home()).config();
+        ClusterChange change = ClusterChange.of(setup.cluster(), applied);
+        ModuleSetup next =
+                ModuleSetup.read(setup.home(), setup.moduleId(), change.next(setup.nodeName()));
         boolean same = next.identity().node() == setup.identity().node();
-        if (!same || !next.peerName().equals(setup.peerName())) {
+        if (!same || !next.peerName().equals(change.next(setup.peerName()))) {
             throw new IOException(
                     "the module runs on %s with %s; stop it on all its nodes, then start it"
                             .formatted(setup.nodeName(), setup.peerName()));
@@ -143,7 +150,7 @@ final class MirrorLinks implements ClusterMove.Module {
             }
 
             @Override
-            public void take() throws IOException {
+            public void reconfigure() throws IOException {
                 if (isMove(next)) {
                     cluster.renew(move(next, stream));
                 } else if (!isSame(next)) {

@@ -192,8 +192,8 @@ final class MirrorProcess implements ModuleProcess {
 
     @Override
     public void reconfigure(ModuleConfig next) {
-        ModuleConfig taken = parts.take(next);
-        edge.take(taken, Witnesses.of(taken.checkers(), links.timeout()));
+        ModuleConfig taken = parts.reconfigure(next);
+        edge.reconfigure(taken, Witnesses.of(taken.checkers(), links.timeout()));
         if (taken.rfs() != null) {
             replication.tune(taken.rfs());
         }

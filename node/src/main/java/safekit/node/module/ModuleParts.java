@@ -187,15 +187,15 @@ final class ModuleParts {
      *
      * @return the configuration with all checkers
      */
-    ModuleConfig take(ModuleConfig next) {
+    ModuleConfig reconfigure(ModuleConfig next) {
         config = GeneratedCheckers.keep(config, next);
-        maxLoop.take(config.service());
+        maxLoop.reconfigure(config.service());
         if (config.service().boot() != BootSetting.IGNORE) {
             board.set("usersetting.boot", config.service().boot().word(), "safekit");
         }
-        scripts.take(config.user());
-        checkers.take(config.checkers());
-        processes.take(config.errd());
+        scripts.reconfigure(config.user());
+        checkers.reconfigure(config.checkers());
+        processes.reconfigure(config.errd());
         windows.show();
         updateSoon();
         return config;

@@ -101,14 +101,14 @@ interface ModuleProcess {
                     }
 
                     @Override
-                    public void take() {}
+                    public void reconfigure() {}
                 };
 
         /** Why the change is not possible now; empty when it is. */
         String refusal();
 
         /** Makes the change. Fails with the reason when an address cannot be used. */
-        void take() throws IOException;
+        void reconfigure() throws IOException;
     }
 
     /**

@@ -71,8 +71,8 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
      * not monitored any more. Its result still counts, because it may have left the application
      * half started.
      */
-    void take(@Nullable Errd errd) {
-        monitor.take(errd == null ? Errd.NOTHING : errd);
+    void reconfigure(@Nullable Errd errd) {
+        monitor.reconfigure(errd == null ? Errd.NOTHING : errd);
     }
 
     /** Gives all resources the value init, before the first script. */

@@ -189,7 +189,7 @@ final class Requests {
             return Answer.error(refusal);
         }
         try {
-            links.take();
+            links.reconfigure();
             module.reconfigure(next);
             return Answer.ok("");
         } catch (IOException unusable) {

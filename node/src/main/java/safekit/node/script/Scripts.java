@@ -62,7 +62,7 @@ public final class Scripts {
     /**
      * Takes another {@code <user>} for the scripts that begin from now on. Any thread may call it.
      */
-    public void take(@Nullable User user) {
+    public void reconfigure(@Nullable User user) {
         means = new Means(user, environment(home, user));
     }
 

@@ -15,6 +15,7 @@ import safekit.core.wire.ClusterKey;
 import safekit.core.wire.Header;
 import safekit.node.address.ResolvedAddresses;
 import safekit.node.cluster.ClusterFiles;
+import safekit.node.cluster.OwnNode;
 import safekit.node.farm.FarmSetup;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
@@ -71,7 +72,7 @@ public record ActiveCluster(ClusterConfig config, long id, @Nullable ClusterKey 
     /**
      * Collects what the traffic of a farm module needs.
      *
-     * @param nodeName name of this node
+     * @param nodeName name of this node when the process began; it may have another one now
      * @param incarnation of this process
      */
     public static FarmSetup farm(
@@ -80,7 +81,14 @@ public record ActiveCluster(ClusterConfig config, long id, @Nullable ClusterKey 
         ActiveCluster applied = read(home.home());
         VirtualIp vip = config.vip();
         return FarmSetup.of(
-                new FarmSetup.Speaker(home.name(), moduleId, nodeName, applied.id(), incarnation),
+                new FarmSetup.Speaker(
+                        home.name(),
+                        moduleId,
+                        applied.config().nodes().contains(nodeName)
+                                ? nodeName
+                                : OwnNode.name(resolved(home.home()), nodeName),
+                        applied.id(),
+                        incarnation),
                 Objects.requireNonNull(config.farm(), "validated"),
                 vip,
                 vip == null ? Map.of() : ResolvedAddresses.resolve(home, vip),

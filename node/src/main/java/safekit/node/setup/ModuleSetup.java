@@ -60,7 +60,8 @@ public record ModuleSetup(
     /**
      * Reads both configurations.
      *
-     * @param nodeName when it is empty, the addresses of this machine tell which node it is
+     * @param nodeName when the cluster has no such node, as after another name, the addresses of
+     *     this machine tell which node it is
      * @throws IOException with the reason when one of them cannot be used
      */
     public static ModuleSetup read(ModuleHome home, int moduleId, String nodeName)
@@ -74,7 +75,7 @@ public record ModuleSetup(
             throw new IOException(file + ": a mirror module has a <heart>");
         }
         List<String> pair = pair(home, heart, cluster);
-        String own = nodeName.isEmpty() ? ownName(heart, cluster, pair) : nodeName;
+        String own = cluster.nodes().contains(nodeName) ? nodeName : ownName(heart, cluster, pair);
         if (!pair.contains(own)) {
             throw new IOException(
                     "%s: the module is for the nodes %s, this node is %s"
@@ -154,9 +155,7 @@ public record ModuleSetup(
         }
         List<String> reached = MirrorPair.reached(heart, cluster);
         if (reached.size() < 2) {
-            throw new IOException(
-                    "%s: the heartbeats of a mirror join two nodes, found %s"
-                            .formatted(home.safeconf(), reached));
+            throw new IOException(MirrorPair.tooFew(home.name(), MirrorPair.lans(heart, cluster)));
         }
         if (reached.size() == 2) {
             return reached;

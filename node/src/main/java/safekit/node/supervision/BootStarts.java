@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.mirror.Order;
 import safekit.node.disk.DurableFile;
@@ -34,11 +35,20 @@ public final class BootStarts {
     private final Modules modules;
     private final Supervisor supervisor;
     private final ScheduledExecutorService later;
+    private final Consumer<String> beforeStart;
 
     /** The modules that still have to start, each with its order. */
     private final Map<String, Order> awaited = new TreeMap<>();
 
-    public BootStarts(Modules modules, Supervisor supervisor, ScheduledExecutorService later) {
+    /**
+     * @param beforeStart is called with each module before it starts, and may wait
+     */
+    public BootStarts(
+            Modules modules,
+            Supervisor supervisor,
+            ScheduledExecutorService later,
+            Consumer<String> beforeStart) {
+        this.beforeStart = beforeStart;
         this.modules = modules;
         this.supervisor = supervisor;
         this.later = later;
@@ -119,6 +129,11 @@ public final class BootStarts {
                 });
     }
 
+    /** Called before somebody starts the module. It may get a newer configuration first. */
+    public void prepare(String module) {
+        beforeStart.accept(module);
+    }
+
     /** Whether the module still has to start. */
     public synchronized boolean awaits(String module) {
         return awaited.containsKey(module);
@@ -145,7 +160,14 @@ public final class BootStarts {
      * Starts the module, and tries again later when that fails. A full disk or another command on
      * the module can last for long.
      */
-    private synchronized void start(String name) {
+    private void start(String name) {
+        if (awaits(name)) {
+            prepare(name);
+            startNow(name);
+        }
+    }
+
+    private synchronized void startNow(String name) {
         Order order = awaited.get(name);
         if (order == null) {
             return;

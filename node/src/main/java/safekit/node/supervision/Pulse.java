@@ -44,8 +44,12 @@ final class Pulse implements AutoCloseable {
          */
         void lives(boolean stops);
 
-        /** The process has not answered for too long and must be killed. */
-        void isSilent(long millis);
+        /**
+         * The process has not answered for too long and must be killed.
+         *
+         * @param timeout that of its heartbeats
+         */
+        void isSilent(long millis, Duration timeout);
     }
 
     Pulse(String name, Path socket, ModuleSettings settings, Watcher watcher) throws IOException {
@@ -57,7 +61,7 @@ final class Pulse implements AutoCloseable {
     }
 
     /** Takes the timeout of a new configuration. */
-    void take(Duration nextPatience) {
+    void reconfigure(Duration nextPatience) {
         patience = nextPatience;
     }
 
@@ -118,7 +122,7 @@ final class Pulse implements AutoCloseable {
                         "module {0} has not answered for {1} ms and is killed",
                         name,
                         millis);
-                watcher.isSilent(millis);
+                watcher.isSilent(millis, patience.multipliedBy(2));
                 return;
             }
         }

@@ -32,7 +32,7 @@ public final class Pulses {
     public void reconfigured(String module, ModuleSettings settings) throws IOException {
         Pulse pulse = all.get(module);
         if (pulse != null) {
-            pulse.take(settings.patience(module));
+            pulse.reconfigure(settings.patience(module));
         }
     }
 }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import safekit.core.local.LocalMessage.Output;
 import safekit.core.local.LocalMessage.Request;
 import safekit.node.home.Home;
@@ -35,18 +36,27 @@ public record Questions(Home home, Predicate<String> runs) {
     public int askPatiently(String name, Request request, Consumer<Output> sink)
             throws IOException, CommandFailed {
         try (LocalConnection connection = connect(name)) {
-            return connection.ask(request, sink);
-        }
-    }
-
-    private LocalConnection connect(String name) throws IOException, CommandFailed {
-        long end = System.nanoTime() + TO_BEGIN.toNanos();
-        while (true) {
-            if (!runs.test(name)) {
+            if (connection == null) {
                 throw new CommandFailed(
                         "the module %1$s is not running: start it with safekit start -m %1$s"
                                 .formatted(name));
             }
+            return connection.ask(request, sink);
+        }
+    }
+
+    /** Waits until the process of a module that was just started listens, or none runs. */
+    public void awaitProcess(String name) throws IOException {
+        LocalConnection connection = connect(name);
+        if (connection != null) {
+            connection.close();
+        }
+    }
+
+    /** Returns null when no process of the module runs. */
+    private @Nullable LocalConnection connect(String name) throws IOException {
+        long end = System.nanoTime() + TO_BEGIN.toNanos();
+        while (runs.test(name)) {
             try {
                 return LocalConnection.to(home.module(name).socket());
             } catch (SocketException notYet) {
@@ -57,5 +67,6 @@ public record Questions(Home home, Predicate<String> runs) {
             }
             LockSupport.parkNanos(POLL.toNanos());
         }
+        return null;
     }
 }

@@ -79,7 +79,7 @@ public final class RunningModule implements Configuration.User {
     }
 
     @Override
-    public void take() throws IOException, CommandFailed {
+    public void reconfigure() throws IOException, CommandFailed {
         int code = questions.ask(name, Request.of("safeadmin", "config"), answer::pass);
         if (code != 0) {
             throw new CommandFailed("the module " + name + " did not take it over");

@@ -46,11 +46,7 @@ public final class Stops {
             if (answer.isAbandoned()) {
                 throw new CommandFailed("nobody waits for this command any more");
             }
-            if (orders.getOrDefault(module, 0) != before) {
-                throw new CommandFailed(
-                        "%s given up: the module %s was ordered to stop meanwhile"
-                                .formatted(command, module));
-            }
+            giveWay(module, command, before);
             if (!told && System.nanoTime() - begun > SILENT.toNanos()) {
                 told = true;
                 answer.error(
@@ -58,6 +54,21 @@ public final class Stops {
                                 .formatted(module, command));
             }
             LockSupport.parkNanos(POLL.toNanos());
+        }
+    }
+
+    /** Lets a command wait for something else. Fails as {@link #awaitEnd} does. */
+    public void await(String module, String command, Runnable waiting) throws CommandFailed {
+        int before = orders.getOrDefault(module, 0);
+        waiting.run();
+        giveWay(module, command, before);
+    }
+
+    private void giveWay(String module, String command, int ordersBefore) throws CommandFailed {
+        if (orders.getOrDefault(module, 0) != ordersBefore) {
+            throw new CommandFailed(
+                    "%s given up: the module %s was ordered to stop meanwhile"
+                            .formatted(command, module));
         }
     }
 

@@ -3,6 +3,7 @@ package safekit.node.supervision;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
@@ -63,6 +64,9 @@ public final class SupervisedProcess {
      * For how many milliseconds the process had not answered when it was killed for that; else 0.
      */
     private volatile long silentMillis;
+
+    /** The timeout of its heartbeats at that moment. */
+    private volatile Duration timeout = Duration.ZERO;
 
     private SupervisedProcess(
             ModuleHome module,
@@ -224,7 +228,8 @@ public final class SupervisedProcess {
     }
 
     /** Notes that the process will be killed because it has not answered for so long. */
-    void hung(long millis) {
+    void hung(long millis, Duration heartbeatTimeout) {
+        timeout = heartbeatTimeout;
         silentMillis = millis;
     }
 
@@ -232,11 +237,7 @@ public final class SupervisedProcess {
     String death(int code) {
         if (silentMillis > 0) {
             return "the process of the module did not answer for %d ms and was killed%s"
-                    .formatted(
-                            silentMillis,
-                            silentMillis < SHORT_MILLIS
-                                    ? ": the timeout of its heartbeats is too short, 30s is usual"
-                                    : "");
+                    .formatted(silentMillis, silentMillis < SHORT_MILLIS ? tooShort() : "");
         }
         if (forced || code == BY_FORCE) {
             return "the process of the module was ended by force, as ordered";
@@ -247,6 +248,12 @@ public final class SupervisedProcess {
         return code > SIGNALLED
                 ? "the process of the module was killed by signal " + (code - SIGNALLED)
                 : "the process of the module ended by itself with exit code " + code;
+    }
+
+    private String tooShort() {
+        return (": the heartbeat timeout of %dms is too short. Write timeout=\"30s\" in"
+                        + " userconfig.xml, then run safekit config -m %s")
+                .formatted(timeout.toMillis(), module.name());
     }
 
     /**

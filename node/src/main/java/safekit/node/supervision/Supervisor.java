@@ -314,8 +314,8 @@ public final class Supervisor implements AutoCloseable {
                     }
 
                     @Override
-                    public void isSilent(long millis) {
-                        process.hung(millis);
+                    public void isSilent(long millis, Duration timeout) {
+                        process.hung(millis, timeout);
                         kill(name, process);
                     }
                 };

@@ -34,6 +34,11 @@ public final class ServiceManager {
                 System.getProperty("safekit.notify", ""), Long.getLong("safekit.watchdog", 0));
     }
 
+    /** Whether systemd started this process, and so can restart it. */
+    public boolean isThere() {
+        return !socket.isEmpty();
+    }
+
     /**
      * Tells that safeadmin answers commands, and from now on that it lives.
      *

@@ -3,6 +3,7 @@ package safekit.node.table;
 import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -11,6 +12,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import safekit.core.config.cluster.ClusterChange;
+import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.module.MirrorPair;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.network.Heart;
@@ -39,6 +42,9 @@ public final class MirrorPairs {
     private final ClusterMembers members;
     private final Runnable changed;
     private final AtomicBoolean due = new AtomicBoolean();
+
+    /** The cluster at the last look; null before the first. */
+    private @Nullable ClusterConfig known;
 
     /** One look runs and one waits. More need not wait, because each sees all news so far. */
     private final ThreadPoolExecutor later =
@@ -94,12 +100,32 @@ public final class MirrorPairs {
 
     private synchronized boolean update(Cluster applied) throws IOException {
         boolean news = false;
+        ClusterConfig before = known;
+        known = applied.config();
+        if (before != null && !before.equals(known)) {
+            rename(ClusterChange.of(before, known));
+        }
         for (String name : modules.configured()) {
             ModuleConfig config = modules.readable(name);
             Heart heart = config == null ? null : config.heart();
             news |= heart != null && update(home.module(name), heart, applied);
         }
         return news;
+    }
+
+    /** A node that has another name now is still the node of its pairs. */
+    private void rename(ClusterChange change) throws IOException {
+        for (String name : modules.configured()) {
+            KeptPair kept = KeptPair.read(home.module(name));
+            var nodes = new ArrayList<String>();
+            for (String node : kept.nodes()) {
+                String next = change.next(node);
+                nodes.add(next.isEmpty() ? node : next);
+            }
+            if (!nodes.equals(kept.nodes())) {
+                new KeptPair(nodes, kept.obstacle()).write(home.module(name));
+            }
+        }
     }
 
     private boolean update(ModuleHome module, Heart heart, Cluster applied) throws IOException {
@@ -112,6 +138,7 @@ public final class MirrorPairs {
                                 module.name(),
                                 own,
                                 MirrorPair.reached(heart, applied.config()),
+                                MirrorPair.lans(heart, applied.config()),
                                 kept.nodes(),
                                 elsewhere));
         KeptPair now =

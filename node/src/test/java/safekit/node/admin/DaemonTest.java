@@ -129,6 +129,28 @@ class DaemonTest {
     }
 
     @Test
+    void an_earlier_configuration_comes_back_and_what_was_edited_is_kept() throws IOException {
+        node.configureMirror("3000");
+        String[] first = node.run("confhistory", "module=mirror").out().strip().split(" ", 2);
+        assertThat(first[1]).isEqualTo("root");
+        assertThat(node.run("confdiff", "module=mirror")).isEqualTo(new TestNode.Result(0, "", ""));
+        String before = Files.readString(mirror.userconfig());
+        Files.writeString(mirror.userconfig(), before.replace("3000", "4000"));
+        var difference = node.run("confdiff", "module=mirror");
+        assertThat(difference.code()).isEqualTo(1);
+        assertThat(difference.out())
+                .contains("--- active/conf/userconfig.xml", "\n-", "\n+", "4000");
+        assertThat(node.run("confrestore", "module=mirror", "date=yesterday").err())
+                .contains("safekit confhistory -m mirror shows those that there are");
+
+        assertThat(node.run("confrestore", "module=mirror", "date=" + first[0]).out())
+                .endsWith("to apply them: safekit config -m mirror\n");
+        assertThat(Files.readString(mirror.userconfig())).isEqualTo(before);
+        assertThat(node.run("confhistory", "module=mirror").out()).contains("root (not applied)\n");
+        assertThat(Files.isExecutable(mirror.current().resolve("bin/start_prim"))).isTrue();
+    }
+
+    @Test
     void a_bad_configuration_leaves_the_active_one() throws IOException {
         node.configureMirror("3000");
         String before = Files.readString(mirror.safeconf());
@@ -211,6 +233,20 @@ class DaemonTest {
                         "module install",
                         "module=again",
                         "file=" + node.home.applicationModules().resolve("backup/mirror.safe")));
+    }
+
+    @Test
+    void an_unfinished_module_leaves_the_backup_of_an_earlier_one() throws IOException {
+        node.configureMirror("3000");
+        TestNode.ok(node.run("module uninstall", "module=mirror"));
+        Path backup = node.home.applicationModules().resolve("backup/mirror.safe");
+        byte[] earlier = Files.readAllBytes(backup);
+        TestNode.ok(node.run("module install", "module=mirror"));
+        Files.writeString(mirror.userconfig(), "unfinished");
+        TestNode.ok(node.run("module uninstall", "module=mirror", "discard=on"));
+        assertThat(mirror.current()).doesNotExist();
+        assertThat(mirror.userVar()).doesNotExist();
+        assertThat(backup).hasBinaryContent(earlier);
     }
 
     @Test
@@ -308,6 +344,15 @@ class DaemonTest {
                 node.run("cluster config", "file=c.xml"),
                 "no node of the cluster has an address of this machine");
         assertThat(node.home.cluster().resolve("cluster.xml")).doesNotExist();
+    }
+
+    @Test
+    void set_and_whatif_name_a_resource_that_nobody_knows() throws IOException {
+        node.configureMirror("3000");
+        String unknown = "no checker and no failover rule knows the resource tcp.wbe";
+        assertThat(node.run("whatif", "module=mirror", "set=tcp.wbe=down").err()).contains(unknown);
+        assertThat(node.run("set", "module=mirror", "resource=tcp.wbe", "value=down").err())
+                .contains(unknown);
     }
 
     @Test

@@ -36,7 +36,7 @@ public final class FakeModule {
                 new Home(Path.of(words.get(0)), Path.of(words.get(1))).module(words.get(2));
         incarnation = Long.parseLong(words.get(3).substring("incarnation=".length()));
         String holder = ProcessIdentity.own().print() + " " + incarnation;
-        ProcessLock alone = ProcessLock.take(module.lock(), holder);
+        ProcessLock alone = ProcessLock.acquire(module.lock(), holder);
         if (alone == null) {
             Runtime.getRuntime().halt(SupervisedProcess.HELD);
             return;

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
@@ -67,6 +68,16 @@ class SupervisionTest {
                 .singleElement()
                 .asString()
                 .contains("command=start, fullsync=0, author=called automatically, counted=1");
+    }
+
+    @Test
+    void config_waits_for_a_process_that_does_not_answer_yet() throws IOException {
+        start();
+        node.run("set", "module=mirror", "resource=a.b", "value=die");
+        TestNode.await(
+                "restart", () -> node.events.equals(List.of("end", "clean", "begin", "end")));
+        TestNode.ok(node.run("config", "module=mirror"));
+        assertThat(node.starts()).contains("told [config]");
     }
 
     @Test

@@ -105,10 +105,10 @@ final class Bench implements AutoCloseable, Programs, Checkers.Results {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
-    void take(Checker... next) throws Exception {
+    void reconfigure(Checker... next) throws Exception {
         decide(
                 () -> {
-                    checkers.take(List.of(next));
+                    checkers.reconfigure(List.of(next));
                     return true;
                 });
     }

@@ -118,17 +118,17 @@ class CheckersTest {
             bench.await("tcp.web", "up");
             bench.set("tcp.web", "undisturbed", "test");
             Checker web = Bench.tcp("web", one.getLocalPort());
-            bench.take(web, Bench.tcp("mail", two.getLocalPort()));
+            bench.reconfigure(web, Bench.tcp("mail", two.getLocalPort()));
             assertThat(bench.resources.get("tcp.web")).isNotEqualTo("init");
             assertThat(bench.resources).containsEntry("tcp.mail", "init");
             bench.show(Bench.RUNNING);
             assertThat(bench.resources.get("tcp.web")).isNotEqualTo("init");
             bench.await("tcp.mail", "up");
-            bench.take(Bench.tcp("mail", freePort()));
+            bench.reconfigure(Bench.tcp("mail", freePort()));
             assertThat(bench.resources).containsOnlyKeys("tcp.mail");
             bench.show(Bench.RUNNING);
             bench.await("tcp.mail", "down");
-            bench.take();
+            bench.reconfigure();
             assertThat(bench.resources).isEmpty();
         }
     }

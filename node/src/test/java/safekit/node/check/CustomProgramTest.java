@@ -86,12 +86,12 @@ class CustomProgramTest {
         bench.show(Bench.RUNNING);
         long first = started();
         bench.await("it does not listen", () -> printed("has one"));
-        bench.take(checker("two"));
+        bench.reconfigure(checker("two"));
         bench.show(Bench.RUNNING);
         bench.await("another one runs", () -> printed("has two"));
         bench.await("what was killed is gone", () -> !anyInGroup(first));
         long second = started();
-        bench.take();
+        bench.reconfigure();
         awaitEnd();
         bench.await("what was killed is gone", () -> !anyInGroup(second));
         bench.await("nobody has the resource", () -> !bench.resources.containsKey(RESOURCE));

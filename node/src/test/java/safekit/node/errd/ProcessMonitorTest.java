@@ -52,6 +52,19 @@ class ProcessMonitorTest implements ProcessMonitor.Results {
     }
 
     @Test
+    void a_name_that_is_longer_than_the_kernel_keeps_is_found_as_it_is() throws Exception {
+        String whole = name + "_with_a_long_name";
+        Path file = Files.createSymbolicLink(directory.resolve(whole), Path.of("/bin/sleep"));
+        Process running = new ProcessBuilder(file.toString(), "64").start();
+        try (var _ = monitor(process(whole, "", "", 1))) {
+            becomes(whole, "up");
+        } finally {
+            running.destroyForcibly().waitFor();
+            Files.delete(file);
+        }
+    }
+
+    @Test
     void expressions_choose_by_name_and_arguments() throws Exception {
         Process one = run("61");
         Process two = run("62");
@@ -71,13 +84,13 @@ class ProcessMonitorTest implements ProcessMonitor.Results {
         var never = Duration.ofHours(1);
         try (var monitor = monitor(process(name, "", "", 1))) {
             becomes("up");
-            take(monitor, never, process(name, "", "", 1), process("gone", "", "", 1));
+            reconfigure(monitor, never, process(name, "", "", 1), process("gone", "", "", 1));
             assertThat(resources)
                     .containsEntry("proc." + name, "up")
                     .containsEntry("proc.gone", "init");
-            take(monitor, CYCLE, process(name, "", "", 1), process("gone", "", "", 1));
+            reconfigure(monitor, CYCLE, process(name, "", "", 1), process("gone", "", "", 1));
             becomes("gone", "down");
-            take(monitor, CYCLE, process(name, "", "", 2));
+            reconfigure(monitor, CYCLE, process(name, "", "", 2));
             assertThat(resources).containsOnlyKeys("proc." + name);
             becomes("down");
         } finally {
@@ -85,11 +98,12 @@ class ProcessMonitorTest implements ProcessMonitor.Results {
         }
     }
 
-    private void take(ProcessMonitor monitor, Duration cycle, MonitoredProcess... processes)
+    private void reconfigure(ProcessMonitor monitor, Duration cycle, MonitoredProcess... processes)
             throws Exception {
         deciding.submit(
                         () -> {
-                            monitor.take(new Errd(cycle, List.of(processes), Source.NOWHERE));
+                            monitor.reconfigure(
+                                    new Errd(cycle, List.of(processes), Source.NOWHERE));
                             monitor.show(name -> name.equals("both") ? 1 : 0);
                         })
                 .get();

@@ -115,9 +115,11 @@ class FarmOnHostTest {
                 .isEqualTo("nobody is neither all nor none nor a group");
         assertThat(server.groups("all", "all", "all")).isEmpty();
         assertThat(Server.share(server.owners(), server)).as("at once").isEqualTo(256);
+        assertThat(server.traffic().print()).contains("share=100%");
         RealFarm.agree(List.of(server));
         assertThat(server.groups("none", "none", "none")).isEmpty();
         assertThat(server.owners()).doesNotContain("1");
+        assertThat(server.traffic().print()).contains("share=0%");
         assertThat(server.resources).containsEntry("farm.web_0", "0%");
         server.traffic().drop();
         assertThat(server.groups("none", "none", "none")).isEmpty();

@@ -102,7 +102,7 @@ final class Server implements FarmTraffic.Listener {
     /** Starts as a module does. The server gets its share when the members agree. */
     void start(String config) throws Exception {
         traffic.set(hosts.in(name, () -> FarmTraffic.start(setup(config), this)));
-        traffic().take();
+        traffic().claim();
         traffic().open();
     }
 

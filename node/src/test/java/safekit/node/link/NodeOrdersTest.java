@@ -11,6 +11,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -174,6 +175,18 @@ class NodeOrdersTest {
     }
 
     @Test
+    void a_command_that_comes_after_its_deadline_is_not_carried_out()
+            throws IOException, CommandFailed {
+        var said = new StringBuilder();
+        Request late = LinkServer.within(Duration.ZERO, Request.of("anna", "stop"));
+        try (MessageChannel node2 = new OtherNodes(HOME, cluster(KEY)).connect("node2")) {
+            assertThat(node2.ask(late, output -> said.append(output.text()))).isEqualTo(1);
+        }
+        assertThat(said).contains("the command came too late");
+        assertThat(taken).isEmpty();
+    }
+
+    @Test
     void without_a_key_no_node_can_be_given_orders() {
         assertThatThrownBy(() -> new OtherNodes(HOME, cluster(null)))
                 .hasMessageContaining("the cluster has no key")
@@ -262,6 +275,13 @@ class NodeOrdersTest {
         assertThat(SeveralNodes.named(" * ", config)).containsExactly("node1", "node2", "node3");
         assertThat(SeveralNodes.named("Node2, 127.0.0.3,node2", config))
                 .containsExactly("node2", "node3");
+        for (String list :
+                List.of(
+                        "[http:9500],127.0.0.2,127.0.0.3",
+                        "[HTTPS] , node2,node3",
+                        "http://127.0.0.2:9010,https://node3/")) {
+            assertThat(SeveralNodes.named(list, config)).containsExactly("node2", "node3");
+        }
         assertThatThrownBy(() -> SeveralNodes.named("noed2", config))
                 .hasMessage("the cluster has no node 'noed2'; did you mean 'node2'?");
         assertThatThrownBy(() -> SeveralNodes.named("node1,", config))

@@ -16,6 +16,9 @@ import safekit.node.setup.ActiveCluster;
 final class ClusterMoveTest {
     private static final String IN_USE = "The new cluster configuration is in use";
 
+    /** A machine with other addresses than node2. */
+    private static final String ANOTHER = "another";
+
     @TempDir Path directory;
 
     /** Applies a cluster with another key and other addresses in its first network. */
@@ -23,6 +26,9 @@ final class ClusterMoveTest {
         var files = new ClusterFiles(node.home.module.home().cluster());
         ClusterFiles.Applied before = files.readApplied();
         String xml = before == null ? "" : before.xml().replace("127.81", "127.83");
+        if (peer.equals(ANOTHER)) {
+            xml = xml.replace("127.82", "127.84");
+        }
         files.writeApplied(
                 ClusterFiles.Applied.of(xml.replace("node2", peer), new byte[32], 0, false));
         return Long.toHexString(ActiveCluster.read(node.home.module.home()).id());
@@ -45,6 +51,33 @@ final class ClusterMoveTest {
             node1.ask("printe", "both have it");
             for (TestNode node : List.of(node1, node2)) {
                 assertThat(node.ask("pulse", "up", id, "node1", "node2").code()).isZero();
+                node.await(IN_USE);
+            }
+            assertThat(node1.home.lines()).containsSubsequence("both have it", IN_USE);
+            node1.end();
+            node2.await("Action alone called by heart: no heartbeat");
+            node2.awaitState("ALONE Ready");
+        }
+    }
+
+    @Test
+    void a_pair_goes_on_when_its_second_node_gets_another_name() throws Exception {
+        Twins[] twins = Twins.pair();
+        try (var node1 = node("node1", twins[0]);
+                var node2 = node("node2", twins[1])) {
+            node1.start(1, Command.prim);
+            node1.awaitState("ALONE Ready");
+            node2.start(1, Command.start);
+            node2.awaitState("SECOND Ready");
+            String id = apply(node1, "renamed");
+            assertThat(node1.ask("cluster")).isEqualTo(Requests.Answer.ok(""));
+            // It waits for node2, which it hears, and which has not that name yet.
+            assertThat(node1.ask("pulse", "up", id, "node1").text()).startsWith("PRIMARY");
+            assertThat(apply(node2, "renamed")).isEqualTo(id);
+            assertThat(node2.ask("cluster").code()).isZero();
+            node1.ask("printe", "both have it");
+            for (TestNode node : List.of(node1, node2)) {
+                assertThat(node.ask("pulse", "up", id, "node1", "renamed").code()).isZero();
                 node.await(IN_USE);
             }
             assertThat(node1.home.lines()).containsSubsequence("both have it", IN_USE);
@@ -81,7 +114,7 @@ final class ClusterMoveTest {
         try (var node1 = node("node1", twins[0])) {
             node1.start(1, Command.prim);
             node1.awaitState("ALONE Ready");
-            String id = apply(node1, "other");
+            String id = apply(node1, ANOTHER);
             String why =
                     "the module runs on node1 with node2; stop it on all its nodes, then start it";
             assertThat(node1.ask("cluster")).isEqualTo(Requests.Answer.error(why));

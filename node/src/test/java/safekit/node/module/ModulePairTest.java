@@ -4,6 +4,9 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -216,6 +219,29 @@ final class ModulePairTest {
 
     /** A class that was disabled by hand is monitored again from the next start on. */
     @Test
+    void an_unknown_class_is_named_and_a_checker_logs_why_it_is_down() throws Exception {
+        try (var deaf = new Socket()) {
+            deaf.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            String watched =
+                    """
+                    <errd><proc name="missing" class="prim" action="noaction"/></errd>
+                    <check><tcp ident="web" when="prim" action="noaction">
+                      <to addr="127.0.0.1" port="%d"/>
+                    </tcp></check>
+                    """
+                            .formatted(deaf.getLocalPort());
+            try (var node = node(19, "node1", Twins.pair()[0], watched)) {
+                node.start(1, Command.prim);
+                node.awaitState("ALONE Ready");
+                assertThat(node.ask("errd", "enable", "prim").text()).isEmpty();
+                assertThat(node.ask("errd", "enable", "prmi").text())
+                        .isEqualTo("Note: no monitored process has the class prmi, only [prim]\n");
+                node.await("tcp.web is down: Connection refused");
+            }
+        }
+    }
+
+    @Test
     void what_errd_disable_suspends_is_monitored_again_after_a_stopstart() throws Exception {
         String errd = "<errd><proc name=\"missing\" class=\"prim\" action=\"noaction\"/></errd>";
         try (var node = node(11, "node1", Twins.pair()[0], errd)) {
@@ -356,7 +382,7 @@ final class ModulePairTest {
         public void expect() {}
 
         @Override
-        public void take() {}
+        public void claim() {}
 
         @Override
         public void drop() throws IOException {

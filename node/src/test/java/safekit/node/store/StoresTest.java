@@ -167,7 +167,7 @@ final class StoresTest {
     }
 
     @Test
-    void the_command_log_prints_the_columns_of_the_specification() throws Exception {
+    void the_command_log_prints_the_columns_that_scripts_expect() throws Exception {
         Path file = directory.resolve("log.db");
         try (var log = new CommandLog(file)) {
             log.write(CommandLogLine.started("mirror", 6883, "config -m mirror"));

@@ -28,7 +28,7 @@ final class BandwidthLimit {
     }
 
     /** Counts these bytes. Returns the nanoseconds to wait before they are sent. */
-    synchronized long take(long bytes) {
+    synchronized long reserve(long bytes) {
         if (bytesPerSecond == 0) {
             return 0;
         }

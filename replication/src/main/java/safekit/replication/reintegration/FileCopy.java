@@ -306,7 +306,7 @@ final class FileCopy {
         long step = limit.piece(Math.min(length, Math.min(PIECE, zoneBytes())));
         for (long done = 0; done < length; done += step) {
             long part = Math.min(step, length - done);
-            pieces.pause(limit.take(part));
+            pieces.pause(limit.reserve(part));
             piece(file, offset + done, (int) part);
         }
     }

@@ -137,7 +137,7 @@ final class SmallFiles {
     }
 
     private void some(List<CopyWork.File> files, long data) throws IOException, Cancelled {
-        pieces.pause(limit.take(data));
+        pieces.pause(limit.reserve(data));
         readers.await(questions::room);
         pieces.held(
                 files.stream().map(file -> ChangeLocks.Hold.whole(file.id)).toList(),
@@ -267,7 +267,7 @@ final class SmallFiles {
 
     /** Sends a file again that has only one block, with all its present data. */
     private void again(CopyWork.File file) throws IOException, Cancelled {
-        pieces.pause(limit.take(file.size));
+        pieces.pause(limit.reserve(file.size));
         pieces.held(
                 List.of(ChangeLocks.Hold.whole(file.id)),
                 () -> read(file),

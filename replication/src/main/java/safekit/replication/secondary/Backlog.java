@@ -31,6 +31,12 @@ final class Backlog {
         return queue.isEmpty();
     }
 
+    /** Whether the next item came from the primary. Only such an item ends with a confirmation. */
+    boolean frameFollows() {
+        QueuedFrame next = queue.peek();
+        return next != null && next.link() != null;
+    }
+
     /** Keeps the operations of a frame. */
     void add(QueuedFrame.Session session, Link link, FrameReader frame, ByteBuffer from) {
         ReceiveBuffer.Slab slab = received.keep(from, frame.from(), frame.to());

@@ -418,7 +418,7 @@ public final class Secondary {
         lock.lock();
         try {
             boolean much = confirmations.much(item.session().receiver());
-            boolean now = item.session().equals(session) && (much || backlog.isEmpty());
+            boolean now = item.session().equals(session) && (much || !backlog.frameFollows());
             return now && acknowledge(link);
         } finally {
             lock.unlock();

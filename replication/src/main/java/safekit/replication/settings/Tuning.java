@@ -18,7 +18,7 @@ public final class Tuning {
     }
 
     /** Takes the values of another configuration. */
-    public void take(Tuning other) {
+    public void reconfigure(Tuning other) {
         copy = other.copy;
         acknowledgeOnReceipt = other.acknowledgeOnReceipt;
     }

@@ -142,7 +142,7 @@ public final class Connection {
         Call call =
                 endpoint.call(
                         greeting -> {
-                            if (take(mine, greeting)) {
+                            if (useIfWanted(mine, greeting)) {
                                 up.run();
                             }
                         },
@@ -182,7 +182,7 @@ public final class Connection {
         return attempt == mine;
     }
 
-    private synchronized boolean take(long mine, Greeting greeting) {
+    private synchronized boolean useIfWanted(long mine, Greeting greeting) {
         if (!wanted(mine)) {
             refusals.add();
             greeted(greeting).close("not wanted any more");

@@ -15,7 +15,7 @@ class BandwidthLimitTest {
         long begun = now;
         long sent = 0;
         for (int i = 0; i < 200; i++) {
-            now += pace.take(pace.piece(1 << 20));
+            now += pace.reserve(pace.piece(1 << 20));
             sent += pace.piece(1 << 20);
             now += TimeUnit.MILLISECONDS.toNanos(50);
         }
@@ -27,14 +27,14 @@ class BandwidthLimitTest {
     void a_copy_that_waited_for_something_else_does_not_catch_up() {
         var pace = new BandwidthLimit(1_000_000, () -> now);
         now += TimeUnit.SECONDS.toNanos(60);
-        assertThat(pace.take(200_000)).isZero();
-        assertThat(pace.take(1)).isEqualTo(TimeUnit.MILLISECONDS.toNanos(100));
+        assertThat(pace.reserve(200_000)).isZero();
+        assertThat(pace.reserve(1)).isEqualTo(TimeUnit.MILLISECONDS.toNanos(100));
     }
 
     @Test
     void without_a_limit_nothing_waits_and_pieces_are_large() {
         var pace = new BandwidthLimit(0, () -> now);
-        assertThat(pace.take(1L << 40)).isZero();
+        assertThat(pace.reserve(1L << 40)).isZero();
         assertThat(pace.piece(1 << 20)).isEqualTo(1 << 20);
     }
 

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.Finding;
+import safekit.core.config.cluster.ClusterChange;
 import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.module.network.Heart;
 import safekit.core.config.module.service.Mode;
@@ -64,28 +65,27 @@ public record ClusterEffect(Kind kind, String why) {
                     "its heartbeats would not join two nodes, but "
                             + (reached.isEmpty() ? "none" : String.join(", ", reached)));
         }
-        String own = before == null ? after.ownNode() : before.ownNode();
-        return moved(own, after, pair, reached);
+        return before == null
+                ? NONE
+                : moved(ClusterChange.of(before.cluster(), after.cluster()), pair, reached);
     }
 
     /**
-     * Finds what a mirror cannot change while it runs: the names of its nodes, and which one comes
-     * first.
+     * Finds what a mirror cannot change while it runs: the machines of its nodes, and which one
+     * comes first. Both may have other names.
      */
     private static ClusterEffect moved(
-            String own, ModuleContext after, List<String> pair, List<String> reached) {
-        if (!own.equals(after.ownNode())) {
-            return behind("this node, %s, would be called %s".formatted(own, after.ownNode()));
-        }
+            ClusterChange change, List<String> pair, List<String> reached) {
         for (String node : pair) {
-            if (!reached.contains(node)) {
-                return behind("its other node, %s, would not be there".formatted(node));
+            if (!reached.contains(change.next(node))) {
+                return behind("its node %s would not be there".formatted(node));
             }
         }
+        List<String> next = pair.stream().map(change::next).toList();
         boolean turned =
-                pair.size() == 2 && reached.indexOf(pair.get(0)) > reached.indexOf(pair.get(1));
+                next.size() == 2 && reached.indexOf(next.get(0)) > reached.indexOf(next.get(1));
         return turned
-                ? behind("%s would stand before %s".formatted(pair.get(1), pair.get(0)))
+                ? behind("%s would stand before %s".formatted(next.get(1), next.get(0)))
                 : NONE;
     }
 

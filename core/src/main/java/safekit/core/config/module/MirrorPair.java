@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.cluster.Lan;
 import safekit.core.config.module.network.Heart;
@@ -39,6 +40,7 @@ public sealed interface MirrorPair {
      * @param module the name of the module
      * @param own this node
      * @param reached the nodes that {@link #reached} gives
+     * @param lans what {@link MirrorPair#lans} gives
      * @param kept the pair that was known before; empty when there was none
      * @param elsewhere the other living nodes that have the module configured, each with the pair
      *     that it tells; empty when it knows none
@@ -47,6 +49,7 @@ public sealed interface MirrorPair {
             String module,
             String own,
             List<String> reached,
+            String lans,
             List<String> kept,
             Map<String, List<String>> elsewhere) {}
 
@@ -65,15 +68,44 @@ public sealed interface MirrorPair {
         List<String> reached = known.reached();
         String module = known.module();
         if (!reached.contains(known.own()) || reached.size() < 2) {
-            return new Unknown(
-                    "the heartbeats of a mirror join two nodes, those of %s reach %s: correct"
-                                    .formatted(module, reached.isEmpty() ? "none" : join(reached))
-                            + " cluster.xml or userconfig.xml");
+            return new Unknown(tooFew(module, known.lans()));
         }
         if (reached.size() == 2) {
             return new Known(reached);
         }
         return known.kept().isEmpty() ? asTold(known) : asKept(known);
+    }
+
+    /** Says for an administrator which nodes each heartbeat reaches. */
+    static String lans(Heart heart, ClusterConfig cluster) {
+        return heart.heartbeats().stream()
+                .map(heartbeat -> lan(heartbeat, cluster))
+                .collect(Collectors.joining("; "));
+    }
+
+    private static String lan(Heartbeat heartbeat, ClusterConfig cluster) {
+        Lan lan = heartbeat.lan().in(cluster);
+        if (lan == null) {
+            return heartbeat.lan().isLegacy()
+                    ? "no lan has the servers of the heartbeat '%s'".formatted(heartbeat.ident())
+                    : "there is no lan '%s'".formatted(heartbeat.lan().name());
+        }
+        List<String> nodes =
+                cluster.nodes().stream().filter(name -> heartbeat.lan().means(lan, name)).toList();
+        return "%s on the lan '%s'".formatted(join(nodes), lan.name());
+    }
+
+    /**
+     * What an administrator is told when the heartbeats do not join this node and a second one.
+     *
+     * @param lans what {@link #lans} gives
+     */
+    static String tooFew(String module, String lans) {
+        return ("the heartbeats of %1$s do not join this node and another one (%2$s): write a"
+                        + " <node> for both into each of these lans in cluster.xml and run"
+                        + " safekit -H '*' -G, or name other lans in <heart> and run"
+                        + " safekit config -m %1$s")
+                .formatted(module, lans);
     }
 
     private static MirrorPair asKept(Knowledge known) {
@@ -148,6 +180,9 @@ public sealed interface MirrorPair {
     }
 
     private static String join(List<String> nodes) {
+        if (nodes.isEmpty()) {
+            return "no node";
+        }
         String last = nodes.getLast();
         return nodes.size() == 1
                 ? last

@@ -100,18 +100,23 @@ class ClusterEffectTest {
     }
 
     @Test
-    void names_and_order_of_a_pair_change_when_it_is_stopped() {
+    void machines_and_order_of_a_pair_change_when_it_is_stopped() {
         ClusterConfig without = cluster("default", "node1", "node3", "private", "node1", "node3");
         assertThat(of(MIRROR, without))
                 .isEqualTo(
-                        new ClusterEffect(
-                                Kind.STAYS_BEHIND, "its other node, node2, would not be there"));
+                        new ClusterEffect(Kind.STAYS_BEHIND, "its node node2 would not be there"));
         ClusterConfig turned = cluster("default", "node2", "node1", "private", "node1", "node2");
         assertThat(of(MIRROR, turned))
                 .isEqualTo(new ClusterEffect(Kind.STAYS_BEHIND, "node2 would stand before node1"));
-        ClusterEffect renamed =
-                ClusterEffect.of(MIRROR, on(NOW, "node1"), on(without, "node3"), PAIR);
-        assertThat(renamed.why()).isEqualTo("this node, node1, would be called node3");
         assertThat(of(FARM, turned).kind()).isEqualTo(Kind.GOES_ON);
+    }
+
+    @Test
+    void a_pair_goes_on_under_other_names() {
+        // The address follows from the number.
+        ClusterConfig renamed = cluster("default", "node1", "node2b", "private", "node1", "node2b");
+        assertThat(of(MIRROR, renamed).kind()).isEqualTo(Kind.GOES_ON);
+        assertThat(ClusterEffect.of(MIRROR, on(NOW, "node2"), on(renamed, "node2b"), PAIR).kind())
+                .isEqualTo(Kind.GOES_ON);
     }
 }

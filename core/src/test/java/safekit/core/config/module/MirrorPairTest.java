@@ -19,7 +19,7 @@ class MirrorPairTest {
 
     private static MirrorPair of(
             String own, List<String> reached, List<String> kept, Map<String, List<String>> told) {
-        return MirrorPair.of(new Knowledge("app", own, reached, kept, told));
+        return MirrorPair.of(new Knowledge("app", own, reached, "", kept, told));
     }
 
     private static MirrorPair known(String... nodes) {
@@ -93,6 +93,34 @@ class MirrorPairTest {
     }
 
     @Test
+    void too_few_nodes_are_told_with_their_lans_and_what_to_write() {
+        ClusterConfig cluster =
+                ClusterReader.read(
+                                "cluster.xml",
+                                """
+                                <cluster><lans>
+                                  <lan name="a"><node name="node1" addr="10.0.0.1"/>
+                                    <node name="node2" addr="10.0.0.2"/></lan>
+                                  <lan name="b"><node name="node1" addr="10.1.0.1"/></lan>
+                                </lans></cluster>
+                                """)
+                        .usable();
+        Heart heart = heart("<heartbeat name='a'/><heartbeat name='b'/>");
+        List<String> reached = MirrorPair.reached(heart, cluster);
+        String lans = MirrorPair.lans(heart, cluster);
+        for (String own : cluster.nodes()) {
+            var known = new Knowledge("app", own, reached, lans, NONE, Map.of());
+            assertThat(((Unknown) MirrorPair.of(known)).why())
+                    .contains(
+                            "(node1 and node2 on the lan 'a'; node1 on the lan 'b')",
+                            "write a <node> for both into each of these lans in cluster.xml",
+                            "safekit config -m app");
+        }
+        assertThat(MirrorPair.lans(heart("<heartbeat name='c'/>"), cluster))
+                .isEqualTo("there is no lan 'c'");
+    }
+
+    @Test
     void heartbeats_reach_the_nodes_of_all_their_lans_or_the_servers_that_they_name() {
         ClusterConfig cluster =
                 ClusterReader.read(
@@ -121,10 +149,14 @@ class MirrorPairTest {
     }
 
     private static List<String> reached(String heartbeats, ClusterConfig cluster) {
+        return MirrorPair.reached(heart(heartbeats), cluster);
+    }
+
+    private static Heart heart(String heartbeats) {
         String xml =
                 "<safe><service mode=\"mirror\"><heart>%s</heart><user/></service></safe>"
                         .formatted(heartbeats);
         Heart heart = ModuleReader.readActive("userconfig.xml", xml).usable().heart();
-        return MirrorPair.reached(Objects.requireNonNull(heart), cluster);
+        return Objects.requireNonNull(heart);
     }
 }

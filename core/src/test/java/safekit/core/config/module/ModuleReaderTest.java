@@ -205,6 +205,24 @@ class ModuleReaderTest {
     }
 
     @Test
+    void a_virtual_address_on_the_loopback_interface_gets_a_warning() {
+        String text =
+                """
+                <safe><service mode="mirror"><heart><heartbeat name="default"/></heart>
+                  <vip><interface_list><interface name="lo"><real_interface>
+                    <virtual_addr addr="10.0.0.100" where="one_side_alias"/>
+                  </real_interface></interface></interface_list></vip>
+                </service></safe>
+                """;
+        String warning = "the virtual address is set on lo";
+        assertThat(ModuleReader.read("u", text, Map.of()).findings())
+                .extracting(Finding::what)
+                .contains(warning);
+        assertThat(ModuleReader.read("u", text.replace("\"lo\"", "\"eth0\""), Map.of()).findings())
+                .noneMatch(finding -> finding.what().equals(warning));
+    }
+
+    @Test
     void a_heartbeat_must_be_able_to_come_before_its_timeout() {
         String text =
                 "<safe><service mode='mirror'><heart pulse='500' timeout='500'>"

@@ -35,9 +35,9 @@ final class ShellWords {
             } else if (next == '\'' || next == '"') {
                 good = quoted(next);
             } else if (next == '\\') {
-                good = at < text.length() && take(text.charAt(at++));
+                good = at < text.length() && append(text.charAt(at++));
             } else {
-                good = take(next);
+                good = append(next);
             }
             if (!good) {
                 return false;
@@ -47,7 +47,7 @@ final class ShellWords {
         return true;
     }
 
-    private boolean take(char letter) {
+    private boolean append(char letter) {
         begun = true;
         word.append(letter);
         return true;

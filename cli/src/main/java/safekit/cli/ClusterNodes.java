@@ -1,0 +1,111 @@
+package safekit.cli;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import safekit.cli.Client.NotRunning;
+import safekit.core.local.LocalMessage.Output;
+import safekit.core.local.LocalMessage.Request;
+import safekit.core.upgrade.NodeReport;
+
+/** Reaches all nodes of the cluster through the safeadmin of this one. */
+final class ClusterNodes implements UpgradeRun.Nodes {
+    /** What stands in front of the answer of each node. */
+    private static final String NODE = "---------------- Server=";
+
+    private static final String ERROR = "Error: ";
+    private static final String UNKNOWN = "is not available in this version";
+
+    private final Supplier<Client> clients;
+
+    /**
+     * @param clients makes a client for each request
+     */
+    ClusterNodes(Supplier<Client> clients) {
+        this.clients = clients;
+    }
+
+    @Override
+    public List<NodeReport> ask() throws IOException, NotRunning {
+        var said = new ArrayList<Output>();
+        int _ = send("*", said, "upgrade node");
+        List<NodeReport> reports = read(said);
+        if (reports.isEmpty()) {
+            throw new IOException(text(said));
+        }
+        return reports;
+    }
+
+    @Override
+    public String order(String node, String... words) throws IOException, NotRunning {
+        var said = new ArrayList<Output>();
+        return outcome(send(node, said, words), said);
+    }
+
+    /**
+     * What went wrong, or an empty text. A node that restarts may end before it has answered, which
+     * is no failure: nobody knows yet what became of the command.
+     */
+    static String outcome(int code, List<Output> said) throws IOException {
+        if (code == Main.NOT_RUNNING) {
+            throw new IOException(text(said));
+        }
+        return code == 0 ? "" : text(said);
+    }
+
+    private int send(String node, List<Output> said, String... words)
+            throws IOException, NotRunning {
+        var arguments = new ArrayList<>(List.of(words));
+        arguments.add("nodes=" + node);
+        arguments.add("text=upgrade run: " + words[0]);
+        arguments.add("pid=" + ProcessHandle.current().pid());
+        return clients.get().askNow(new Request("", "/", Map.of(), arguments), said::add);
+    }
+
+    private static String text(List<Output> said) {
+        var text = new StringBuilder();
+        said.forEach(each -> text.append(each.text()));
+        return text.toString().replaceAll(NODE + ".*\n", "").replaceFirst("^" + ERROR, "").strip();
+    }
+
+    /** Takes the answers of the nodes apart. */
+    static List<NodeReport> read(List<Output> said) {
+        var reports = new ArrayList<NodeReport>();
+        String node = "";
+        var lines = new ArrayList<String>();
+        var errors = new StringBuilder();
+        for (Output each : said) {
+            for (String line : each.text().lines().toList()) {
+                if (each.stream() == 1 && line.startsWith(NODE)) {
+                    add(reports, node, lines, errors);
+                    node = line.substring(NODE.length()).split(" ", 2)[0];
+                } else if (each.stream() == 1) {
+                    lines.add(line);
+                } else {
+                    errors.append(errors.isEmpty() ? "" : " ").append(line);
+                }
+            }
+        }
+        add(reports, node, lines, errors);
+        return reports;
+    }
+
+    private static void add(
+            List<NodeReport> reports, String node, List<String> lines, StringBuilder errors) {
+        if (!node.isEmpty()) {
+            String why = errors.toString().replaceFirst("^" + ERROR, "");
+            reports.add(
+                    errors.isEmpty()
+                            ? NodeReport.parse(node, lines)
+                            : NodeReport.silent(
+                                    node,
+                                    why.endsWith(UNKNOWN)
+                                            ? "its SafeKit is too old for this command: restart safeadmin there by hand, the secondary first"
+                                            : why));
+        }
+        lines.clear();
+        errors.setLength(0);
+    }
+}

@@ -1,0 +1,335 @@
+package safekit.cli;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import safekit.cli.Client.NotRunning;
+import safekit.core.config.module.service.Mode;
+import safekit.core.upgrade.NodeReport;
+import safekit.core.upgrade.Step;
+import safekit.core.upgrade.Step.Progress;
+import safekit.core.upgrade.Upgrade;
+
+/**
+ * Does {@code safekit upgrade plan} and {@code safekit upgrade run}. It is no part of safeadmin, so
+ * it goes on while safeadmin restarts on this node too. Each step follows from what the nodes tell
+ * then.
+ */
+final class UpgradeRun {
+    private static final int FAILURE = 1;
+    private static final Duration AWAY = Duration.ofSeconds(30);
+
+    private final Nodes nodes;
+    private final Clock clock;
+    private final PrintStream out;
+    private final PrintStream err;
+    private final boolean interrupt;
+
+    /** The nodes at the last look. */
+    private List<NodeReport> known = List.of();
+
+    /** The nodes of the cluster, this one among them. */
+    interface Nodes {
+        /** What each node tells of itself. */
+        List<NodeReport> ask() throws IOException, NotRunning;
+
+        /**
+         * Gives a command on a node. Returns what went wrong, or an empty text. Throws when there
+         * is no answer, so that the command may have been carried out or not.
+         */
+        String order(String node, String... words) throws IOException, NotRunning;
+    }
+
+    /** Time, which tests let pass faster. */
+    interface Clock {
+        Clock REAL =
+                new Clock() {
+                    @Override
+                    public long nanos() {
+                        return System.nanoTime();
+                    }
+
+                    @Override
+                    public void pass() {
+                        LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+                    }
+                };
+
+        long nanos();
+
+        /** Lets a second pass. */
+        void pass();
+    }
+
+    /** Thrown when a step has not had its effect. */
+    private static final class Failed extends Exception {
+        private static final long serialVersionUID = 1;
+
+        Failed(String message) {
+            super(message);
+        }
+    }
+
+    /**
+     * @param interrupt whether the plan may interrupt modules that no other node can take over
+     */
+    UpgradeRun(Nodes nodes, Clock clock, PrintStream out, PrintStream err, boolean interrupt) {
+        this.nodes = nodes;
+        this.clock = clock;
+        this.out = out;
+        this.err = err;
+        this.interrupt = interrupt;
+    }
+
+    /** Prints what {@link #run} would do. Returns the exit code. */
+    int plan() throws IOException, NotRunning {
+        look();
+        List<Step> steps = show();
+        boolean refused = isRefused(steps);
+        if (steps.size() > 1 && !refused) {
+            out.println("To do this: safekit upgrade run");
+        }
+        return refused ? FAILURE : 0;
+    }
+
+    /**
+     * Carries the plan out, unless a part of it is refused.
+     *
+     * @param answers where a person answers whether to begin; null when nobody is to be asked
+     */
+    int run(@Nullable BufferedReader answers) throws IOException, NotRunning {
+        look();
+        List<Step> steps = show();
+        if (isRefused(steps)) {
+            return FAILURE;
+        }
+        if (steps.size() > 1 && answers != null) {
+            out.print("Type yes to begin: ");
+            out.flush();
+            if (!"yes".equalsIgnoreCase(String.valueOf(answers.readLine()).strip())) {
+                out.println("Nothing is changed. Scripts say: safekit upgrade run --yes");
+                return FAILURE;
+            }
+        }
+        Map<String, String> before = primaries();
+        try {
+            Step.End end = carryOut(Upgrade.interrupted(steps));
+            if (steps.size() > 1) {
+                show(end);
+            }
+            primaries()
+                    .forEach(
+                            (module, node) -> {
+                                if (!node.equals(before.getOrDefault(module, node))) {
+                                    out.printf(
+                                            "%1$s is on %2$s now. To move it back: safekit swap -m %1$s%n",
+                                            module, node);
+                                }
+                            });
+            return end.verdict() == Step.Verdict.WELL ? 0 : FAILURE;
+        } catch (Failed e) {
+            err.println("Error: " + e.getMessage());
+            return FAILURE;
+        }
+    }
+
+    private static boolean isRefused(List<Step> steps) {
+        return steps.getLast() instanceof Step.End end && end.verdict() == Step.Verdict.REFUSED;
+    }
+
+    /** Prints the plan. */
+    private List<Step> show() {
+        for (NodeReport each : known) {
+            out.println(
+                    each.silence().isEmpty()
+                            ? "%s runs SafeKit %s, installed is %s"
+                                    .formatted(each.node(), each.running(), each.installed())
+                            : "%s is not known: %s".formatted(each.node(), each.silence()));
+        }
+        List<Step> steps = Upgrade.plan(known, interrupt);
+        int number = 0;
+        for (Step step : steps) {
+            if (!(step instanceof Step.End end)) {
+                number++;
+                out.printf("%3d. %s%n", number, step.text());
+            } else if (number == 0 || isRefused(steps)) {
+                show(end);
+            }
+        }
+        return steps;
+    }
+
+    private void show(Step.End end) {
+        if (end.verdict() == Step.Verdict.WELL) {
+            out.println(end.text());
+        } else {
+            err.println("Error: " + end.text());
+        }
+    }
+
+    /**
+     * @param agreed the modules that the plan interrupts; no others are
+     */
+    private Step.End carryOut(Set<String> agreed) throws Failed {
+        var done = new HashSet<String>();
+        Set<String> heard = heard();
+        while (true) {
+            awaitAll(heard);
+            Step step = Upgrade.next(known, agreed);
+            if (step instanceof Step.End end) {
+                return end;
+            }
+            if (!(step instanceof Step.Settle) && !done.add(step.text())) {
+                throw failed(step, "it was done already, and something took it back");
+            }
+            say(step.text());
+            order(step);
+            await(step);
+        }
+    }
+
+    private void order(Step step) throws Failed {
+        try {
+            String wrong =
+                    switch (step) {
+                        case Step.Swap swap ->
+                                nodes.order(swap.from(), "swap", "module=" + swap.module());
+                        case Step.Restart restart ->
+                                nodes.order(
+                                        restart.node(),
+                                        "upgrade restart",
+                                        "states=" + NodeReport.states(all(restart.node())));
+                        case Step.Settle ignored -> "";
+                        case Step.End ignored -> "";
+                    };
+            if (!wrong.isEmpty()) {
+                throw failed(step, wrong);
+            }
+        } catch (IOException | NotRunning brokenOff) {
+            // The order may have come or not: what the nodes tell next says so.
+            say("  no answer: " + brokenOff.getMessage());
+        }
+    }
+
+    private List<NodeReport.Module> all(String node) {
+        return known.stream()
+                .filter(each -> each.node().equals(node))
+                .flatMap(each -> each.modules().stream())
+                .toList();
+    }
+
+    /** Waits until the step has had its effect. */
+    private void await(Step step) throws Failed {
+        String last = "";
+        long since = clock.nanos();
+        while (true) {
+            lookAgain();
+            Progress progress = step.progress(known);
+            if (progress == Progress.DONE) {
+                return;
+            }
+            String now = now();
+            if (!last.equals(progress + now)) {
+                if (!now.isEmpty()) {
+                    say("  " + now);
+                }
+                last = progress + now;
+                since = clock.nanos();
+            } else if (clock.nanos() - since > progress.patience().toNanos()) {
+                throw failed(step, "it has not had its effect");
+            }
+            clock.pass();
+        }
+    }
+
+    /** Waits a little for nodes that answered before. */
+    private void awaitAll(Set<String> nodes) {
+        long begun = clock.nanos();
+        lookAgain();
+        while (!heard().containsAll(nodes) && clock.nanos() - begun < AWAY.toNanos()) {
+            clock.pass();
+            lookAgain();
+        }
+    }
+
+    private String now() {
+        if (heard().isEmpty()) {
+            return "safeadmin on this node does not answer yet";
+        }
+        var words = new ArrayList<>(Upgrade.moving(known));
+        for (NodeReport each : known) {
+            if (!each.silence().isEmpty()) {
+                words.add(each.node() + " does not answer yet");
+            }
+        }
+        return String.join("; ", words);
+    }
+
+    private Failed failed(Step step, String why) {
+        var states = new ArrayList<String>();
+        for (NodeReport each : known) {
+            states.add(
+                    "  %s: %s"
+                            .formatted(
+                                    each.node(),
+                                    each.silence().isEmpty()
+                                            ? NodeReport.states(each.modules())
+                                            : each.silence()));
+        }
+        return new Failed(
+                "Stopped at \"%s\": %s%n%s%nWhat is wrong: safekit status, and on that node: journalctl -u safeadmin -n 50%nOnce it is repaired, this goes on from here: safekit upgrade run"
+                        .formatted(step.text(), why, String.join("\n", states)));
+    }
+
+    private void say(String text) {
+        out.printf("%tT %s%n", LocalTime.now(ZoneId.systemDefault()), text);
+    }
+
+    // ---- what the nodes tell
+
+    private void look() throws IOException, NotRunning {
+        known = nodes.ask();
+    }
+
+    /** The same when this node's safeadmin may be away: then no node is heard. */
+    private void lookAgain() {
+        try {
+            look();
+        } catch (IOException | NotRunning away) {
+            String why = "safeadmin on this node does not answer: " + away.getMessage();
+            known = known.stream().map(each -> NodeReport.silent(each.node(), why)).toList();
+        }
+    }
+
+    private Set<String> heard() {
+        return known.stream()
+                .filter(each -> each.silence().isEmpty())
+                .map(NodeReport::node)
+                .collect(Collectors.toSet());
+    }
+
+    /** Where each mirror is served. */
+    private Map<String, String> primaries() {
+        var found = new TreeMap<String, String>();
+        for (NodeReport node : known) {
+            for (NodeReport.Module each : node.modules()) {
+                if (each.mode() == Mode.MIRROR && each.condition().state().state().serves()) {
+                    found.put(each.name(), node.node());
+                }
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,52 @@
+package safekit.core.config.module;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The userconfig.xml of a delivered module, into which the answers of an administrator are written.
+ * Everything else stays as it is, with its comments, because people go on editing it.
+ */
+public final class FilledTemplate {
+    private static final Pattern HEART = Pattern.compile("(?s)( *)<heart>.*?</heart>");
+
+    private FilledTemplate() {}
+
+    /** Whether the template has this macro. */
+    public static boolean has(String xml, String macro) {
+        return value(macro).matcher(xml).find();
+    }
+
+    private static Pattern value(String macro) {
+        return Pattern.compile("(<macro name=\"" + macro + "\" value=\")[^\"]*");
+    }
+
+    /** Gives the macro this value. */
+    public static String with(String xml, String macro, String value) {
+        String escaped = value.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
+        return value(macro)
+                .matcher(xml)
+                .replaceFirst(found -> Matcher.quoteReplacement(found.group(1) + escaped));
+    }
+
+    /** Sends the heartbeats of a mirror through each of these lans, the data through the last. */
+    public static String onLans(String xml, List<String> lans) {
+        return HEART.matcher(xml)
+                .replaceFirst(
+                        found -> {
+                            String blanks = found.group(1);
+                            var text = new StringBuilder(blanks + "<heart>\n");
+                            text.append(blanks)
+                                    .append("  <!-- Each lan of cluster.xml that joins both nodes.")
+                                    .append(" The data goes where ident is \"flow\". -->\n");
+                            for (String lan : lans) {
+                                boolean flow = lans.size() > 1 && lan.equals(lans.getLast());
+                                text.append(blanks)
+                                        .append("  <heartbeat name=\"" + lan + "\"")
+                                        .append(flow ? " ident=\"flow\"/>\n" : "/>\n");
+                            }
+                            return Matcher.quoteReplacement(text + blanks + "</heart>");
+                        });
+    }
+}

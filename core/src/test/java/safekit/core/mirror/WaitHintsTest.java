@@ -1,0 +1,79 @@
+package safekit.core.mirror;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import safekit.core.generation.Tuple;
+import safekit.core.message.LogLine;
+
+/** What a node advises that starts, hears nobody and may not serve. */
+class WaitHintsTest {
+    private static final long PULSE = 100_000_000L;
+    private static final Settings SETTINGS =
+            new Settings(
+                    0,
+                    "node1",
+                    "node2",
+                    PULSE,
+                    10 * PULSE,
+                    List.of(10 * PULSE),
+                    List.of("default"),
+                    true,
+                    false,
+                    false,
+                    Settings.Preferred.ALONE,
+                    0,
+                    false,
+                    false,
+                    PULSE,
+                    false,
+                    List.of());
+    private static final String COMMANDS =
+            "safekit stop -m %1$s, then safekit prim -m %1$s".formatted(LogLine.MODULE);
+    private static final String NEVER = "Neither server was ever primary";
+    private static final String OFF = "Failover is off: this server waits for node2";
+
+    /** The log of two timeouts. Scripts end at once. */
+    private static String log(Tuple tuple, boolean failover) {
+        var events = new ArrayDeque<Event>();
+        Order start = Order.by("root", Command.start);
+        events.add(new Event.Started(0, 1 << 16, tuple, 7, true, false, failover, 0, start));
+        for (int turn = 1; turn <= 40; turn++) {
+            events.add(new Event.Turn(turn * PULSE / 2));
+        }
+        var lines = new ArrayList<String>();
+        MirrorState state = MirrorState.idle(SETTINGS, tuple);
+        while (!events.isEmpty()) {
+            Event event = events.remove();
+            Mirror.Step step = Mirror.step(state, event);
+            state = step.next();
+            for (Effect effect : step.effects()) {
+                switch (effect) {
+                    case Effect.Log log -> lines.add(log.line().text());
+                    case Effect.Run(long task, Task _) ->
+                            events.addFirst(new Event.TaskEnded(event.now(), task, true, ""));
+                    default -> {}
+                }
+            }
+        }
+        return String.join("\n", lines);
+    }
+
+    @Test
+    void who_was_never_primary_advises_prim_where_the_data_is() {
+        assertThat(log(Tuple.empty(1), true))
+                .containsOnlyOnce(NEVER)
+                .contains(COMMANDS)
+                .doesNotContain(OFF);
+    }
+
+    @Test
+    void with_failover_off_it_names_the_peer_and_how_to_serve_without_it() {
+        Tuple old = Tuple.empty(1).first(9).loggedIn(1).stale();
+        assertThat(log(old, false)).containsOnlyOnce(OFF).contains(COMMANDS);
+        assertThat(log(old, true)).doesNotContain(OFF, NEVER);
+    }
+}

@@ -1,0 +1,70 @@
+package safekit.lab.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import safekit.lab.host.Outcome;
+import safekit.lab.product.Node;
+import safekit.lab.product.NotesModule;
+
+/** {@code safekit upgrade} where no systemd runs, so that a person restarts safeadmin. */
+class UpgradeTest extends OnTwoNodes {
+    private static final String NEWER =
+            """
+            mkdir -p META-INF
+            printf 'Manifest-Version: 1.0\\nImplementation-Version: 99\\n' > META-INF/MANIFEST.MF
+            for jar in safekit/private/lib/safekit-*.jar; do zip -q $jar META-INF/MANIFEST.MF; done
+            """;
+
+    UpgradeTest() {
+        super(NotesModule.quick());
+    }
+
+    private static Outcome run(Node node) {
+        return node.safekit("upgrade", "run", "--yes");
+    }
+
+    private static void restarted(Node node) {
+        node.endDaemon();
+        node.boot();
+        node.becomes("SECOND Ready");
+    }
+
+    @Test
+    void the_nodes_come_to_the_installed_version_under_a_client_that_writes() {
+        pair.paired();
+        try (var client = pair.client()) {
+            client.awaitProgress(PROGRESS);
+            node2.sh(NEWER).orThrow();
+            Outcome early = run(node1);
+            assertThat(early.exit()).isEqualTo(1);
+            assertThat(early.err()).startsWith("Error: node1 lacks SafeKit 99");
+
+            node1.sh(NEWER).orThrow();
+            Outcome first = run(node1);
+            assertThat(first.exit()).isEqualTo(1);
+            assertThat(first.out())
+                    .contains(
+                            "1. node2: restart of safeadmin\n",
+                            "2. notes: swap, the application moves from node1 to node2\n",
+                            "3. node1: restart of safeadmin\n");
+            assertThat(first.err()).contains("On that node: kill " + node2.daemonProcess() + " ");
+            restarted(node2);
+
+            assertThat(run(node1).err()).contains("kill " + node1.daemonProcess() + " ");
+            node2.becomes("PRIM Ready");
+            restarted(node1);
+
+            assertThat(run(node1).orThrow().out()).endsWith("All nodes run SafeKit 99.\n");
+            client.awaitProgress(PROGRESS);
+            assertThat(pair.verify(client).lost()).isEmpty();
+        }
+    }
+
+    @Test
+    void it_concerns_all_nodes() {
+        Outcome refused = node1.safekit("-H", "node2", "upgrade", "plan");
+        assertThat(refused.exit()).isEqualTo(2);
+        assertThat(refused.err()).contains("give it without -H");
+    }
+}

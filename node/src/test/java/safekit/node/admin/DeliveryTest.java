@@ -1,0 +1,190 @@
+package safekit.node.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.concurrent.CompletableFuture;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import safekit.node.home.ModuleHome;
+
+/** The commands with which another node gives this one a module's configuration. */
+class DeliveryTest {
+    private static final String MODULE = "module=mirror";
+    private static final String DELIVERY = "delivery=1a";
+
+    @TempDir private Path directory;
+    private TestNode node;
+    private ModuleHome mirror;
+
+    @BeforeEach
+    void open() throws IOException {
+        node = new TestNode(directory);
+        node.configureMirror("3000");
+        mirror = node.home.module("mirror");
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        node.close();
+    }
+
+    private TestNode.Result give(String verb, String... options) throws IOException {
+        var words = new String[options.length + 3];
+        words[0] = "delivery " + verb;
+        words[1] = MODULE;
+        words[2] = DELIVERY;
+        System.arraycopy(options, 0, words, 3, options.length);
+        return node.run(words);
+    }
+
+    private static String zip(String file, String text) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var zip = new ZipOutputStream(bytes)) {
+            zip.putNextEntry(new ZipEntry(file));
+            zip.write(text.getBytes(StandardCharsets.UTF_8));
+        }
+        return "data=" + Base64.getEncoder().encodeToString(bytes.toByteArray());
+    }
+
+    private String edited() throws IOException {
+        return Files.readString(mirror.userconfig());
+    }
+
+    private String active() throws IOException {
+        return Files.readString(mirror.active().resolve("conf/userconfig.xml"));
+    }
+
+    @Test
+    void a_package_with_a_path_that_leads_outside_changes_nothing() throws IOException {
+        String before = edited();
+        TestNode.ok(give("begin", "giver=node2"));
+        TestNode.ok(give("part", "first=on", zip("conf/../../../escaped", "x")));
+        assertThat(give("check", "edition=5", "giver=node2").err())
+                .contains("holds a file outside of the module: conf/../../../escaped");
+        TestNode.ok(give("undo"));
+        assertThat(edited()).isEqualTo(before);
+        assertThat(mirror.current().resolve("conf/../../../escaped")).doesNotExist();
+        assertThat(node.home.safe().resolve("escaped")).doesNotExist();
+    }
+
+    @Test
+    void an_upload_without_end_is_refused_and_fills_no_disk() throws IOException {
+        TestNode.ok(give("begin", "giver=node2"));
+        String piece = "data=" + Base64.getEncoder().encodeToString(new byte[700 << 10]);
+        TestNode.Result last = give("part", "first=on", piece);
+        for (int i = 0; i < 100 && last.code() == 0; i++) {
+            last = give("part", piece);
+        }
+        assertThat(last.err()).contains("is larger than 64 MiB: it is refused");
+        assertThat(node.home.var().resolve("deliveries/mirror.safe")).doesNotExist();
+    }
+
+    /** The node that gives it falls silent after this one has applied it. */
+    private void interrupted(String text) throws IOException {
+        TestNode.ok(give("begin", "giver=node2"));
+        TestNode.ok(give("part", "first=on", zip("conf/userconfig.xml", text)));
+        TestNode.ok(give("check", "edition=5", "giver=node2"));
+        TestNode.ok(give("apply"));
+        assertThat(active()).isEqualTo(text);
+    }
+
+    @Test
+    void what_was_edited_after_an_interruption_is_kept_when_the_former_comes_back()
+            throws IOException {
+        String before = edited();
+        interrupted(before.replace("3000", "4000"));
+        Files.writeString(mirror.userconfig(), before.replace("3000", "5000"));
+        TestNode.ok(node.run("delivery settle", MODULE, "keep=off"));
+        assertThat(active()).isEqualTo(edited()).isEqualTo(before);
+        String kept = node.run("confhistory", MODULE).out();
+        assertThat(kept).contains("(not applied)\n");
+        String date = kept.lines().filter(line -> line.contains("not")).findFirst().orElseThrow();
+        TestNode.ok(node.run("confrestore", MODULE, "date=" + date.split(" ", -1)[0]));
+        assertThat(edited()).contains("5000");
+    }
+
+    @Test
+    void after_a_restart_the_administrator_of_this_node_can_decide() throws IOException {
+        String next = edited().replace("3000", "4000");
+        interrupted(next);
+        node.restartDaemon();
+        assertThat(active()).isEqualTo(next);
+        Files.writeString(mirror.userconfig(), next.replace("4000", "6000"));
+        TestNode.ok(node.run("config", MODULE));
+        assertThat(active()).contains("6000");
+        assertThat(node.run("delivery copy", MODULE).err())
+                .contains("this node has no configuration of mirror for others");
+    }
+
+    @Test
+    void an_interruption_before_it_was_applied_is_undone_by_the_next_start() throws IOException {
+        String before = edited();
+        TestNode.ok(give("begin", "giver=node2"));
+        TestNode.ok(
+                give("part", "first=on", zip("conf/userconfig.xml", before.replace("3000", "4"))));
+        TestNode.Result _ = give("check", "edition=5", "giver=node2");
+        assertThat(edited()).isNotEqualTo(before);
+        node.restartDaemon();
+        assertThat(edited()).isEqualTo(before);
+    }
+
+    @Test
+    void who_comes_while_this_node_gets_what_it_missed_waits_for_that() throws Exception {
+        TestNode.ok(give("begin", "giver=node2", "missed=on"));
+        var second = new CompletableFuture<TestNode.Result>();
+        var thread =
+                Thread.ofPlatform()
+                        .start(
+                                () -> {
+                                    try {
+                                        second.complete(
+                                                node.run(
+                                                        "delivery begin",
+                                                        MODULE,
+                                                        "delivery=2b",
+                                                        "giver=node2"));
+                                    } catch (IOException e) {
+                                        second.completeExceptionally(e);
+                                    }
+                                });
+        TestNode.await("it waits", () -> thread.getState() != Thread.State.NEW);
+        assertThat(second).isNotDone();
+        TestNode.ok(give("end"));
+        assertThat(second.get().code()).isZero();
+    }
+
+    /** A purge of the package leaves quarantines, because they are the only copy. */
+    @Test
+    void a_new_module_that_is_taken_back_leaves_the_quarantine_of_an_earlier_one()
+            throws IOException {
+        String text = edited();
+        TestNode.ok(node.run("module uninstall", MODULE));
+        Path kept = Files.createDirectories(mirror.quarantine().resolve("1"));
+        interrupted(text);
+        TestNode.ok(give("undo"));
+        assertThat(mirror.userVar().toFile().list()).containsExactly("quarantine");
+        interrupted(text);
+        TestNode.ok(give("end"));
+        TestNode.ok(node.run("module uninstall", MODULE, "discard=on"));
+        assertThat(kept).exists();
+    }
+
+    @Test
+    void a_decision_about_an_earlier_delivery_does_not_end_the_next_one() throws IOException {
+        String next = edited().replace("3000", "4000");
+        interrupted(next);
+        TestNode.ok(node.run("delivery settle", MODULE, "stage=of an earlier one", "keep=off"));
+        TestNode.ok(give("end"));
+        assertThat(active()).isEqualTo(next);
+    }
+}

@@ -1,0 +1,30 @@
+package safekit.node.cluster;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import safekit.node.local.CommandFailed;
+
+class ClusterCommandsTest {
+    @Test
+    void a_node_that_boots_without_network_names_the_address_that_it_waits_for(
+            @TempDir Path directory) throws IOException {
+        String xml =
+                """
+                <cluster><lans><lan name="default">
+                  <node name="node1" addr="203.0.113.1"/><node name="node2" addr="203.0.113.2"/>
+                </lan></lans></cluster>
+                """;
+        var files = new ClusterFiles(directory);
+        files.writeApplied(ClusterFiles.Applied.of(xml, null, 1, false));
+        var commands = new ClusterCommands(files, _ -> {});
+        assertThatThrownBy(commands::load).isInstanceOf(CommandFailed.class);
+        assertThatThrownBy(commands::required)
+                .hasMessageContainingAll(
+                        "the cluster is configured, and waits for this node's network",
+                        "node1 203.0.113.1");
+    }
+}
