@@ -12,7 +12,7 @@ ROUNDS := 100
 # Java compiles for speed here, as it does in use.
 LONG_LAB := mvn -B -pl lab test -Pacceptance -Dlab.java.options=
 
-.PHONY: help test prepare-demo prepare-test prepare-packages unit check formatted format sim dist packages try-packages lab demo bench soak classes clean
+.PHONY: help test prepare-demo prepare-test prepare-packages unit check formatted format sim dist packages check-packages test-packages try-packages lab demo bench soak days classes clean
 
 help:
 	@echo "make test     all tests: unit, then lab"
@@ -21,11 +21,14 @@ help:
 	@echo "make format   formats the sources"
 	@echo "make dist     builds target/safekit, a relocatable installation"
 	@echo "make packages builds a .deb and an .rpm in target/packages"
+	@echo "make check-packages  compares them, lintian, systemd-analyze, starts safeadmin from the .rpm"
+	@echo "make test-packages  check-packages, and a short pass of try-packages"
 	@echo "make try-packages  installs, upgrades and removes them on two hosts with systemd"
 	@echo "make lab      acceptance tests on lab hosts: TEST=MirrorTest for one class, SEED and ACTS for AdministratorTest"
 	@echo "make demo     a failover on two hosts, then a farm of three: ARGS=--exit to end by itself"
 	@echo "make bench    figures and their baselines: AREA=failover, farm, footprint, replication, resync, sim; QUICK=1"
 	@echo "make soak     what CI runs small at its full size, hours: SEEDS=200000 DAYS=500 ROUNDS=100 OPERATIONS=1000000"
+	@echo "make days     days of a random administrator, a part of soak: DAYS=500 from SEED=1 on PAIRS=10"
 	@echo "make sim      simulation: SEEDS=100000, or SEED=7 to replay one with its trace"
 
 test: prepare-test unit lab
@@ -52,6 +55,14 @@ dist:
 
 packages: prepare-packages
 	packaging/packages
+
+check-packages: packages
+	packaging/prepare check-packages
+	packaging/check-packages
+
+test-packages: check-packages
+	packaging/prepare try-packages
+	packaging/try-packages target/packages/*.deb
 
 # Builds the commit before too, and upgrades from it.
 try-packages: packages
@@ -90,7 +101,7 @@ soak: prepare-test $(BUILT)
 	mvn -B -pl sim -am test -Dtest=FarmSeedsTest -Dsurefire.failIfNoSpecifiedTests=false \
 	    -Dsim.farm.seeds=10000 -Dsim.farm.nodes=64 -Dtest.timeout='3 h'
 	mvn -B -pl core test -Dtest='RuleFuzzTest,ModulePropertyTest,XmlReaderAgainstWoodstoxTest' \
-	    -Dfuzz.rules=1000000 -Dfuzz.documents=1000000 -Dtest.timeout='3 h'
+	    -Dfuzz.rules=1000000 -Dfuzz.documents=1000000 -Dtest.compiler.level=4 -Dtest.timeout='3 h'
 	mvn -B -pl replication -am test -Dtest=DifferentialTest -Dsurefire.failIfNoSpecifiedTests=false \
 	    -Dfsx.operations=$(or $(OPERATIONS),1000000) -Dtest.timeout='3 h'
 	$(LONG_LAB) -Dtest='FaultOn*Test,PostgresTest,SqliteTest,ApplicationsTest' \
@@ -99,12 +110,17 @@ soak: prepare-test $(BUILT)
 	$(LONG_LAB) -Dtest='FaultOn*Test' -Dfaults.async=second
 	$(LONG_LAB) -Dtest=DiskFaultTest -Dfaults.cells='.*'
 	$(LONG_LAB) -Dtest=WitnessTest -Dwitness.rounds=50
-	$(LONG_LAB) -Dtest=AdministratorTest -Dadmin.days=$(or $(DAYS),500) \
-	    -Dadmin.length=30 -Dadmin.attempts=60
+	$(MAKE) days
 	$(LONG_LAB) -Dtest=ManyServersTest -Dfarm.servers=8
 	$(LONG_LAB) -Dtest=ManyModulesTest -Dmodules.count=32
 	$(LONG_LAB) -Dtest=SteadyTest -Dsteady.minutes=$(or $(MINUTES),45)
 	$(MAKE) try-packages
+
+# Processes live for seconds here, so Java compiles as in `make lab`.
+days: prepare-test $(BUILT)
+	mvn -B -pl lab test -Pacceptance -Dtest=AdministratorTest -Dadmin.length=30 \
+	    -Dadmin.seed=$(or $(SEED),1) -Dadmin.days=$(or $(DAYS),500) \
+	    -Dadmin.pairs=$(or $(PAIRS),10) -Dadmin.attempts=$(or $(ATTEMPTS),60)
 
 classes:
 	$(MVN) compile -pl sim -am
