@@ -81,7 +81,8 @@ final class Outcome {
                                 : isServed(module, nodes) ? ModuleState.SECOND : ModuleState.WAIT);
     }
 
-    private static boolean isServed(NodeReport.Module module, List<NodeReport> nodes) {
+    /** Whether one of these nodes serves the module. */
+    static boolean isServed(NodeReport.Module module, List<NodeReport> nodes) {
         return nodes.stream()
                 .flatMap(node -> node.modules().stream())
                 .anyMatch(each -> each.name().equals(module.name()) && each.serves());

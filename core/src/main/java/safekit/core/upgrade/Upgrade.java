@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import safekit.core.base.ModuleState;
 import safekit.core.config.module.service.Mode;
+import safekit.core.status.Condition;
 
 /**
  * Decides the way of a cluster to the version that is installed on its nodes. Each step follows
@@ -122,6 +123,10 @@ public final class Upgrade {
         if (!moving.isEmpty()) {
             return new Step.Settle(String.join("; ", moving));
         }
+        List<String> dangers = dangers(heard);
+        if (!dangers.isEmpty()) {
+            return new Step.End(Step.Verdict.REFUSED, String.join("\n", dangers));
+        }
         NodeReport next =
                 behind.stream()
                         .min(
@@ -143,6 +148,29 @@ public final class Upgrade {
                 next.node(),
                 next.modules().stream().filter(each -> !each.is(ModuleState.STOP)).toList(),
                 stuck.stream().map(NodeReport.Module::name).toList());
+    }
+
+    /** Why no further node may restart now, even with the word that allows interruptions. */
+    private List<String> dangers(List<NodeReport> heard) {
+        var found = new ArrayList<String>();
+        for (NodeReport node : heard) {
+            for (NodeReport.Module each : node.modules()) {
+                // A secondary that restarts gives up its right to take over.
+                if (node.isBehind()
+                        && each.is(ModuleState.SECOND)
+                        && !Outcome.isServed(each, nodes)) {
+                    found.add(
+                            "%1$s: %2$s is secondary, and its primary does not answer. After a restart it could not take over. Give this command again when `safekit status` shows who serves %2$s."
+                                    .formatted(node.node(), each.name()));
+                }
+                if (!node.isBehind() && each.condition().end() == Condition.End.BY_ITSELF) {
+                    found.add(
+                            "%1$s has the newer version, and %2$s has ended there by itself, so no other node gets that version. The reason: safekit -H %1$s why -m %2$s. Start it again, or confirm that it shall not run: safekit -H %1$s stop -m %2$s"
+                                    .formatted(node.node(), each.name()));
+                }
+            }
+        }
+        return found;
     }
 
     // ---- who can take over

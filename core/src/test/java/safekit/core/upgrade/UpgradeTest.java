@@ -21,7 +21,7 @@ class UpgradeTest {
     /**
      * A node in words, such as {@code node1 old db=PRIM web=UP}. The names of farms begin with
      * {@code web}, those of light modules with {@code light}. A state in small letters is
-     * Transient.
+     * Transient, and a module that is FAILED has ended by itself.
      */
     private static NodeReport node(String words) {
         String[] all = words.split(" ", -1);
@@ -42,6 +42,10 @@ class UpgradeTest {
                 name.startsWith("web")
                         ? Mode.FARM
                         : name.startsWith("light") ? Mode.LIGHT : Mode.MIRROR;
+        if (word.equals("FAILED")) {
+            var failed = Condition.stopped(Condition.Copy.GOOD, Condition.End.BY_ITSELF, "");
+            return new NodeReport.Module(name, mode, failed, false);
+        }
         ModuleState state = ModuleState.valueOf(word.toUpperCase(Locale.ROOT));
         boolean waits = state == ModuleState.WAIT || state == ModuleState.STOP;
         Substate substate =
@@ -168,6 +172,23 @@ class UpgradeTest {
         assertThat(plan(three)).isEqualTo("restart node2, swap db to node2, restart node1, partly");
         assertThat(plan("node1 silent", "node2 silent")).isEqualTo("refused");
         assertThat(end(three)).contains("Not known: node3 (it does not answer)");
+    }
+
+    @Test
+    void a_secondary_whose_primary_is_silent_does_not_restart() {
+        String[] orphan = {"node1 silent", "node2 old db=SECOND"};
+        assertThat(plan(orphan)).isEqualTo("refused");
+        assertThat(plan(true, orphan)).isEqualTo("refused");
+        assertThat(end(orphan)).startsWith("node2: db is secondary, and its primary does not");
+    }
+
+    @Test
+    void no_node_follows_one_on_which_the_newer_version_has_lost_a_module() {
+        String[] red = {"node1 new web=FAILED", "node2 old web=UP", "node3 old web=UP"};
+        assertThat(plan(true, red)).isEqualTo("refused");
+        assertThat(end(red)).contains("safekit -H node1 why -m web");
+        assertThat(plan("node1 new web=STOP", "node2 old web=UP", "node3 old web=UP"))
+                .isEqualTo("restart node2, restart node3, well");
     }
 
     @Test

@@ -94,6 +94,12 @@ public final class ModuleConditions {
             Condition said = Condition.parse(words);
             return said == null ? BEGINS : said;
         }
+        Condition known = stopped.get(module);
+        if (known != null
+                && known.end() == Condition.End.BY_ITSELF
+                && !WasStarted.of(home.module(module)).isSet()) {
+            stopped.remove(module); // An administrator has confirmed the end with a stop.
+        }
         return stopped.computeIfAbsent(module, this::ended);
     }
 
