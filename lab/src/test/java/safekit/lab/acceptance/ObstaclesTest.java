@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Outcome;
+import safekit.lab.product.Clusters;
 import safekit.lab.product.NotesModule;
 
 /** A module waits for an obstacle that can pass, and says so when it cannot. */
@@ -47,6 +48,25 @@ class ObstaclesTest extends OnTwoNodes {
         node1.neverLogged(STOP_PRIM).becomes("PRIM Ready");
     }
 
+    /** The hosts of the lab reach no name server. */
+    @Test
+    void a_module_waits_while_the_name_of_its_peer_has_no_address() {
+        pair.firstAlone();
+        String cluster = Clusters.of(pair.lab(), pair.nodes());
+        String address = node1.host().address(pair.lab().lans().getFirst());
+        String known = "echo %s db1 >> /etc/hosts".formatted(address);
+        pair.nodes().forEach(node -> node.sh(known).orThrow());
+        Clusters.apply(pair.nodes(), cluster.replace('"' + address + '"', "\"db1\""));
+        node2.sh("grep -v db1 /etc/hosts > hosts && cat hosts > /etc/hosts").orThrow();
+        node2.start()
+                .becomes("WAIT NotReady")
+                .logged("<any>a name in cluster.xml has no address (db1<any>");
+        node2.sh(known).orThrow();
+        node2.becomes("SECOND Ready");
+        pair.bothStopped();
+        Clusters.apply(pair.nodes(), cluster);
+    }
+
     /** In a container /sys is read-only. */
     @Test
     void a_module_starts_although_sys_is_read_only() {
@@ -81,6 +101,9 @@ class ObstaclesTest extends OnTwoNodes {
         Outcome refused = node1.attempt("start");
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err()).contains("start_prim is not executable (chmod +x ");
+        Outcome waited = node1.attempt("waitstart");
+        assertThat(waited.exit()).isEqualTo(1);
+        assertThat(waited.err()).contains("start_prim is not executable");
         node1.sh("chmod +x " + SCRIPTS + "start_prim").orThrow();
         node1.order("config").start().becomes("ALONE Ready");
     }

@@ -129,6 +129,29 @@ class ReplicatedPartTest extends OnTwoNodes {
     }
 
     @Test
+    void a_directory_that_is_added_leaves_the_newer_data_the_winner() {
+        pair.firstAlone();
+        node1.sh("echo newer > replicated/only1").orThrow();
+        pair.bothStopped();
+        for (Node node : pair.nodes()) {
+            node.sh("mkdir more && echo of-%s > more/file".formatted(node.name())).orThrow();
+            node.sh(
+                            "sed -i 's#</rfs>#<replicated dir=\"%s/more\"/>&#' %s"
+                                    .formatted(node.host().disk(), FILE))
+                    .orThrow();
+            node.order("config");
+        }
+        assertThat(node2.attempt("prim").err()).contains("prim refused");
+        node2.becomes("STOP NotReady");
+        started();
+        assertThat(node2.sh("cat replicated/only1 more/file").out()).isEqualTo("newer\nof-node1\n");
+        assertThat(node2.sh("cat var/modules/notes/quarantine/*/content").out())
+                .contains("of-node2");
+        pair.bothStopped();
+        pair.configure(MODULE);
+    }
+
+    @Test
     void replication_does_not_start_without_what_must_exist() {
         pair.paired();
         node1.sh("touch replicated/mark").orThrow();

@@ -257,6 +257,13 @@ class RunningConfigTest extends OnTwoNodes {
         pair.mark(); // node1 refuses who stands in for the module on node2, once.
         node2.order("config");
         node2.order("start").becomes("WAIT NotReady");
+        Await.until(
+                "status names the keys",
+                PROGRESS,
+                () -> node1.safekit("status").out().contains("notes has different keys"));
+        Outcome status = node1.safekit("status", "-o", "json");
+        assertThat(status.exit()).isEqualTo(1);
+        assertThat(status.out()).contains("notes has different keys", "safekit config -m notes");
         for (Node node : pair.nodes()) {
             node.loggedVerbosely(
                     "a datagram on heartbeat <lan> is refused: the keys of the two nodes differ:"

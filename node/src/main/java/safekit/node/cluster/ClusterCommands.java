@@ -259,10 +259,10 @@ public final class ClusterCommands {
     /**
      * Replaces the cluster.xml in place; null removes it. Nothing is applied.
      *
-     * @return the text before; null when there was no file
+     * @return the text before, whatever its encoding was; null when there was no file
      */
-    public @Nullable String edit(@Nullable String xml) throws IOException {
-        String before = isEdited() ? Files.readString(files.xml()) : null;
+    public @Nullable String edit(@Nullable String xml) throws IOException, CommandFailed {
+        String before = isEdited() ? read(null, new Quiet()) : null;
         if (xml == null) {
             Files.deleteIfExists(files.xml());
         } else {

@@ -2,7 +2,6 @@ package safekit.node.install;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -15,6 +14,8 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
+import safekit.core.config.Parsed;
+import safekit.core.config.xml.XmlBytes;
 import safekit.node.disk.DurableFile;
 import safekit.node.disk.FileTree;
 import safekit.node.home.Home;
@@ -95,7 +96,11 @@ public final class Installation {
                 throw new CommandFailed(archive + " holds no conf/userconfig.xml");
             }
             try (InputStream in = zip.getInputStream(entry)) {
-                return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+                Parsed<String> text = XmlBytes.decode(archive + ": " + entry, in.readAllBytes());
+                if (!text.isUsable()) {
+                    throw new CommandFailed(text.findings().getFirst().text());
+                }
+                return text.usable();
             }
         }
     }

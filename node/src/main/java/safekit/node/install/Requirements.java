@@ -103,6 +103,17 @@ public final class Requirements {
             }
             // A dead mount of the product cannot be looked at.
             boolean covered = mounts.top(directory) != null;
+            if (!covered && Files.isSymbolicLink(directory) && !Files.exists(directory)) {
+                Path target =
+                        directory.resolveSibling(Files.readSymbolicLink(directory)).normalize();
+                findings.error(
+                        replicated.source().of("dir"),
+                        "the replicated directory %s is a link to %s, which is not there"
+                                .formatted(directory, target),
+                        "mounts are known by real paths",
+                        "mount or create that directory, and write dir=\"%s\"".formatted(target));
+                continue;
+            }
             if (!covered && !Files.isDirectory(directory)) {
                 findings.error(
                         replicated.source().of("dir"),

@@ -5,6 +5,7 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -62,9 +63,21 @@ public record ModuleSetup(
      *
      * @param nodeName when the cluster has no such node, as after another name, the addresses of
      *     this machine tell which node it is
+     * @throws NotYet while a name in cluster.xml has no address
      * @throws IOException with the reason when one of them cannot be used
      */
     public static ModuleSetup read(ModuleHome home, int moduleId, String nodeName)
+            throws IOException {
+        try {
+            return resolve(home, moduleId, nodeName);
+        } catch (UnknownHostException unknown) {
+            throw new NotYet(
+                    "a name in cluster.xml has no address (%s): check the name server, or write the name into /etc/hosts"
+                            .formatted(unknown.getMessage()));
+        }
+    }
+
+    private static ModuleSetup resolve(ModuleHome home, int moduleId, String nodeName)
             throws IOException {
         ActiveCluster applied = ActiveCluster.read(home.home());
         ClusterConfig cluster = applied.config();
