@@ -2,7 +2,6 @@ package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -60,11 +59,18 @@ class InterruptedDeliveryTest extends OnTwoNodes {
         node1.stop().becomes("STOP NotReady");
         node2.becomes("ALONE Ready").endDaemon();
         // A module that runs would refuse this change.
-        node1.sh("sed -i 's#locktimeout=\"#&1#' " + FILE).orThrow();
-        node1.safekit("-H", "*", "-E", "notes").orThrow();
+        node1.sh("sed -i.before 's#locktimeout=\"[^\"]*#locktimeout=\"%LOCK%#' " + FILE).orThrow();
+        node1.sh("mv %s.before before.xml".formatted(FILE)).orThrow();
+        node1.sh("LOCK=77s safekit/safekit -H '*' -E notes").orThrow();
         node2.boot();
         node2.becomes("ALONE Ready");
         assertThat(active(node2)).isEqualTo(active(node1));
+        assertThat(node2.sh("cat safekit/private/modules/notes/conf/safeconf.xml").out())
+                .as("the variable of the administrator on node1")
+                .contains("locktimeout=\"77s\"");
+        pair.bothStopped();
+        node1.sh("mv before.xml " + FILE).orThrow();
+        node1.safekit("-H", "*", "-E", "notes").orThrow();
     }
 
     @Test
@@ -124,21 +130,23 @@ class InterruptedDeliveryTest extends OnTwoNodes {
                                                                                 "node2")))));
     }
 
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("interruptions")
-    void both_nodes_end_with_one_configuration(Interruption interruption) {
+    /**
+     * Lets node2 give out a new configuration, and returns while node1 hangs in this script.
+     *
+     * @return the signature of the configuration before
+     */
+    private String holdIn(String script, String comment) {
         pair.bothStopped();
-        Path disk = node1.host().disk();
         node2.script(
-                interruption.script(),
+                script,
                 "#!/bin/sh\ncd %s\nif [ -e hold ]; then touch applies; fi\nwhile [ -e hold ]; do sleep 0.1; done\n"
-                        .formatted(disk));
+                        .formatted(node1.host().disk()));
         node2.safekit("-H", "*", "-E", "notes").orThrow();
         String before = active(node2);
         assertThat(active(node1)).isEqualTo(before);
 
         node1.sh("rm -f applies && touch hold").orThrow();
-        edit(node2, "new " + interruption);
+        edit(node2, comment);
         node2.sh("rm -f given.out").orThrow();
         node2.host()
                 .launch(
@@ -149,6 +157,19 @@ class InterruptedDeliveryTest extends OnTwoNodes {
                         "-E",
                         "notes");
         Await.until("node1 applies it", PROGRESS, () -> node1.sh("test -e applies").exit() == 0);
+        return before;
+    }
+
+    private void canBeGivenAgain(String script, String before) {
+        node2.sh("rm safekit/modules/notes/bin/" + script).orThrow();
+        node2.safekit("-H", "*", "-E", "notes").orThrow();
+        assertThat(active(node1)).isEqualTo(active(node2)).isNotEqualTo(before);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("interruptions")
+    void both_nodes_end_with_one_configuration(Interruption interruption) {
+        String before = holdIn(interruption.script(), "new " + interruption);
         assertThat(node1.attempt("config").err())
                 .contains("root@node2 configures the module notes on several nodes just now");
         interruption.act().accept(this);
@@ -163,8 +184,18 @@ class InterruptedDeliveryTest extends OnTwoNodes {
         becomeEqual();
         boolean confirmed = said().contains("The module notes has this configuration on");
         assertThat(!active(node1).equals(before)).as(said()).isEqualTo(confirmed);
-        node2.sh("rm safekit/modules/notes/bin/" + interruption.script()).orThrow();
-        node2.safekit("-H", "*", "-E", "notes").orThrow();
-        assertThat(active(node1)).isEqualTo(active(node2)).isNotEqualTo(before);
+        canBeGivenAgain(interruption.script(), before);
+    }
+
+    @Test
+    void a_module_that_starts_before_the_giver_is_back_has_the_former_configuration() {
+        String before = holdIn("postconfig", "only node1 applies this");
+        node2.host().powerOff();
+        node1.sh("rm hold").orThrow();
+        node1.start();
+        assertThat(active(node1)).isEqualTo(before);
+        pair.bothStopped();
+        becomeEqual();
+        canBeGivenAgain("postconfig", before);
     }
 }

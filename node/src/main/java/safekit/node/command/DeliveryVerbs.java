@@ -46,6 +46,9 @@ public final class DeliveryVerbs {
     /** When the other node has said nothing for so long, it is gone, and others may go on. */
     private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
+    /** A busy node may count as off for a moment. It is not given up sooner than this. */
+    private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     private static final long TO_CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -91,12 +94,8 @@ public final class DeliveryVerbs {
             missed = call.has("missed");
         }
 
-        boolean isLate() {
-            return System.nanoTime() - heardAt > TO_CATCH_UP_NANOS;
-        }
-
-        boolean isSilent() {
-            return System.nanoTime() - heardAt > PATIENCE_NANOS;
+        boolean isSilentFor(long nanos) {
+            return System.nanoTime() - heardAt > nanos;
         }
     }
 
@@ -210,12 +209,12 @@ public final class DeliveryVerbs {
         if (other != null && other.id.equals(call.text("delivery"))) {
             return;
         }
-        while (other != null && other.missed && !other.isLate()) {
+        while (other != null && other.missed && !other.isSilentFor(TO_CATCH_UP_NANOS)) {
             LockSupport.parkNanos(POLL_NANOS);
             other = running.get(module);
         }
         if (other != null) {
-            if (!other.isSilent() && !elsewhere.isOff(other.giver)) {
+            if (!other.isSilentFor(PATIENCE_NANOS) && !elsewhere.isOff(other.giver)) {
                 throw new CommandFailed(taken(module, other));
             }
             running.remove(module, other);
@@ -291,7 +290,7 @@ public final class DeliveryVerbs {
             throws IOException, CommandFailed {
         Running _ = mine(call);
         editions.begin(call.module(), offer(call, false));
-        editions.fill(call.module());
+        editions.fill(call.module(), call.request().environment());
     }
 
     /** Tries the package that has come; without one, what administrators edit on this node. */
@@ -310,7 +309,7 @@ public final class DeliveryVerbs {
             new Delivery(modules, module).put(archive, call.option("key"), call.number("id", 1));
             Files.delete(archive);
         }
-        editions.fill(name);
+        editions.fill(name, call.request().environment());
         ModuleConfig next =
                 configuration.confcheck(
                         name, cluster.required(), call.request().environment(), answer);
@@ -324,6 +323,7 @@ public final class DeliveryVerbs {
             throws IOException, CommandFailed {
         Running mine = mine(call);
         try {
+            delivery(call.module()).prepareWayBack();
             install.configure(call, answer);
         } finally {
             mine.heardAt = System.nanoTime();
@@ -415,6 +415,7 @@ public final class DeliveryVerbs {
         answer.line(String.join(",", stored.nodes()));
         answer.line(Integer.toString(content.id()));
         answer.line(content.key());
+        answer.line(stored.variables().print());
         try (InputStream archive = Files.newInputStream(content.archive())) {
             for (byte[] piece = archive.readNBytes(PIECE);
                     piece.length > 0;
@@ -427,6 +428,13 @@ public final class DeliveryVerbs {
     /** What this node sends to others. */
     public Delivery.Content pack(String name) throws IOException, CommandFailed {
         return Delivery.Content.of(home, modules, modules.required(name));
+    }
+
+    /** Whether a delivery has begun here, and the node that gives it is still at work. */
+    public boolean goesOn(String module) {
+        Running begun = running.get(module);
+        return begun != null
+                && !begun.isSilentFor(elsewhere.isOff(begun.giver) ? GRACE_NANOS : PATIENCE_NANOS);
     }
 
     /** Whether an interrupted delivery waits for a node that is off. */

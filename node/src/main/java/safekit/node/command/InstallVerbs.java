@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -283,7 +284,7 @@ public final class InstallVerbs {
                     if (call.has("peer")) {
                         pairs.name(module, call.text("peer"));
                     }
-                    takeId(name, answer);
+                    takeId(call, answer);
                     ModuleConfig before = former(module);
                     var noLonger = new ArrayList<>(FreedDirectories.of(before));
                     configuration.config(
@@ -330,16 +331,26 @@ public final class InstallVerbs {
      * Gives the module the id that it has on the other nodes, because with different ids they would
      * not hear each other. Another module that has this id here gets a new one.
      */
-    private void takeId(String name, Answer answer) throws IOException, CommandFailed {
+    private void takeId(Invocation call, Answer answer) throws IOException, CommandFailed {
+        String name = call.module();
         Map<String, Integer> here = modules.installed();
-        Map<String, Integer> changes =
-                ModuleIds.changes(name, here, nodes.configuredElsewhere(here), idsElsewhere.get());
+        var wanted = new HashMap<>(nodes.configuredElsewhere(here));
+        if (call.has("delivery") && call.has("id") && !modules.isConfigured(name)) {
+            wanted.putIfAbsent(name, call.number("id", 1)); // Its giver configures it last.
+        }
+        Map<String, Integer> changes = ModuleIds.changes(name, here, wanted, idsElsewhere.get());
         for (String other : changes.keySet()) {
             if (supervisor.runs(other)) {
                 throw new CommandFailed(
                         ("the module %1$s has the id %2$d on the other nodes, which %3$s has here:"
-                                        + " run safekit stop -m %3$s, then safekit config -m %1$s")
-                                .formatted(name, changes.get(name), other));
+                                        + " run safekit stop -m %3$s, then %4$s")
+                                .formatted(
+                                        name,
+                                        changes.get(name),
+                                        other,
+                                        call.has("delivery")
+                                                ? "the command again"
+                                                : "safekit config -m " + name));
             }
         }
         for (Map.Entry<String, Integer> change : changes.entrySet()) {

@@ -46,8 +46,13 @@ public final class FileTree {
      * exist.
      */
     public static void copy(Path from, Path to) throws IOException {
+        copy(files(from), from, to);
+    }
+
+    /** Does the same with only these files of the directory. */
+    public static void copy(List<Path> files, Path from, Path to) throws IOException {
         Files.createDirectories(to);
-        for (Path file : files(from)) {
+        for (Path file : files) {
             Path target = to.resolve(from.relativize(file).toString());
             Files.createDirectories(parent(target));
             Files.copy(

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.ModuleConfig;
@@ -81,7 +82,8 @@ public final class Delivery {
     /**
      * Puts the package in place of the configuration that administrators edit.
      *
-     * @param id of the module, if it is not installed here
+     * @param id of the module, if it is not installed here. While another module has this id it
+     *     gets a free one, and the two change when it is applied
      */
     public void put(Path archive, @Nullable String key, int id) throws IOException, CommandFailed {
         Path draft = module.current().resolveSibling("." + module.name() + ".new");
@@ -105,7 +107,35 @@ public final class Delivery {
         }
         if (!modules.isInstalled(module.name())) {
             Files.createDirectories(module.userVar());
-            modules.writeId(module, id);
+            Collection<Integer> used = modules.installed().values();
+            int free = id;
+            while (used.contains(free)) {
+                free++;
+            }
+            modules.writeId(module, free);
+        }
+    }
+
+    /**
+     * Makes sure that the former files are those of the active configuration, because an undo
+     * applies them. They are not when somebody had edited here what has now come.
+     */
+    public void prepareWayBack() throws IOException {
+        String active = active();
+        if (active.isEmpty() || !Files.exists(former) || signature(former).equals(active)) {
+            return;
+        }
+        Path draft = module.current().resolveSibling("." + module.name() + ".new");
+        FileTree.delete(draft);
+        try {
+            FileTree.copy(former, draft);
+            FileTree.delete(draft.resolve("bin"));
+            FileTree.delete(draft.resolve("conf"));
+            FileTree.copy(ConfigSignature.files(module.active()), module.active(), draft);
+            FileTree.exchange(draft, former);
+            DurableFile.syncDirectory(FileTree.parent(former));
+        } finally {
+            FileTree.delete(draft);
         }
     }
 

@@ -50,8 +50,10 @@ public final class Editions {
      * An edition as it is sent to a node that missed it.
      *
      * @param nodes for which it is
+     * @param variables with which it was applied
      */
-    public record Stored(long number, List<String> nodes, Delivery.Content content) {}
+    public record Stored(
+            long number, List<String> nodes, UsedVariables variables, Delivery.Content content) {}
 
     private Path directory(String module) {
         return home.var().resolve("editions").resolve(module);
@@ -144,8 +146,12 @@ public final class Editions {
                         offer.before()));
     }
 
-    /** Keeps the files that administrators edit as the content of the offer. */
-    public void fill(String module) throws IOException {
+    /**
+     * Keeps the files that administrators edit as the content of the offer.
+     *
+     * @param environment of the command. What this or the active configuration uses of it is kept
+     */
+    public void fill(String module, Map<String, String> environment) throws IOException {
         Offer offer = offer(module);
         if (offer == null || offer.number() == 0) {
             return;
@@ -156,6 +162,24 @@ public final class Editions {
         if (Files.exists(key)) {
             DurableFile.writePrivately(key(module, offer.number()), Files.readAllBytes(key));
         }
+        UsedVariables used = UsedVariables.usedBy(home.module(module), environment);
+        if (!used.values().isEmpty()) {
+            DurableFile.write(variablesFile(module, offer.number()), used.print());
+        }
+    }
+
+    /** The variables that came with the offer. */
+    public UsedVariables offeredVariables(String module) throws IOException {
+        return variables(module, number(read(module, OFFER)));
+    }
+
+    private UsedVariables variables(String module, long number) throws IOException {
+        Path file = variablesFile(module, number);
+        return UsedVariables.parse(Files.exists(file) ? Files.readString(file) : "");
+    }
+
+    private Path variablesFile(String module, long number) {
+        return directory(module).resolve(number + ".env");
     }
 
     private Path archive(String module, long number) {
@@ -236,7 +260,7 @@ public final class Editions {
         try (Stream<Path> files = Files.list(directory(module))) {
             for (Path file : files.toList()) {
                 String name = file.getFileName().toString();
-                boolean content = name.endsWith(".safe") || name.endsWith(".key");
+                boolean content = name.matches(".*\\.(safe|key|env)");
                 if (content && !name.startsWith(number + ".")) {
                     Files.delete(file);
                 }
@@ -289,6 +313,7 @@ public final class Editions {
         return new Stored(
                 number,
                 nodes(values),
+                variables(module, number),
                 new Delivery.Content(modules.id(here), archive(module, number), text, false));
     }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipInputStream;
@@ -23,9 +24,18 @@ import safekit.node.local.CommandFailed;
 final class ModuleArchive {
     private static final long LARGEST = 1L << 30;
 
+    /**
+     * Marks a file that only its owner may read, such as a script with a password. It is an empty
+     * extra field of the zip format, which other programs skip.
+     */
+    private static final byte[] PRIVATE = {'S', 'K', 0, 0};
+
     private ModuleArchive() {}
 
-    /** Unpacks the file into a new directory. Files in {@code bin} become executable. */
+    /**
+     * Unpacks the file into a new directory. Files in {@code bin} become executable, and those that
+     * were private stay so.
+     */
     static void unpack(Path archive, Path directory) throws IOException, CommandFailed {
         Files.createDirectories(directory);
         long total = 0;
@@ -39,11 +49,13 @@ final class ModuleArchive {
                     Files.createDirectories(target);
                 } else {
                     Files.createDirectories(FileTree.parent(target));
-                    total += copy(zip, target, LARGEST - total, archive);
-                    if (directory.relativize(target).startsWith("bin")) {
-                        Files.setPosixFilePermissions(
-                                target, PosixFilePermissions.fromString("rwxr-xr-x"));
+                    boolean script = directory.relativize(target).startsWith("bin");
+                    if (isMarkedPrivate(entry)) {
+                        create(target, script ? "rwx------" : "rw-------");
+                    } else if (script) {
+                        create(target, "rwxr-xr-x");
                     }
+                    total += copy(zip, target, LARGEST - total, archive);
                 }
             }
         } catch (ZipException e) {
@@ -53,6 +65,25 @@ final class ModuleArchive {
             throw new CommandFailed(
                     archive + " holds no conf/userconfig.xml" + inFolder(directory));
         }
+    }
+
+    /** Java writes the field with the file's time first. */
+    private static boolean isMarkedPrivate(ZipEntry entry) {
+        byte[] extra = entry.getExtra();
+        int from = extra == null ? -1 : extra.length - PRIVATE.length;
+        return from >= 0
+                && Arrays.equals(extra, from, from + PRIVATE.length, PRIVATE, 0, PRIVATE.length);
+    }
+
+    /** Files of other users do not count: unpacked they belong to root, and must stay readable. */
+    private static boolean isPrivate(Path file, Path directory) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(file)).endsWith("------")
+                && Files.getOwner(file).equals(Files.getOwner(directory));
+    }
+
+    private static void create(Path file, String mode) throws IOException {
+        Files.write(file, new byte[0]);
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
     }
 
     /**
@@ -89,6 +120,11 @@ final class ModuleArchive {
                 if (!name.startsWith("conf/modulekey.")) {
                     ZipEntry entry = new ZipEntry(name);
                     entry.setLastModifiedTime(Files.getLastModifiedTime(file));
+                    if (isPrivate(file, directory)) {
+                        entry.setExtra(PRIVATE);
+                        Files.setPosixFilePermissions(
+                                draft, PosixFilePermissions.fromString("rw-------"));
+                    }
                     zip.putNextEntry(entry);
                     Files.copy(file, zip);
                 }

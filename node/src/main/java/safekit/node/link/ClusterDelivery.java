@@ -168,7 +168,10 @@ final class ClusterDelivery {
     }
 
     private void release(Sessions open, ClusterCommands.Content content) {
-        open.all.entrySet().forEach(node -> isDone(node, content, RELEASE));
+        String text = ClusterJoin.options(command).getOrDefault("text", "-G");
+        open.all
+                .entrySet()
+                .forEach(node -> isDone(node, content, RELEASE, "text=" + text + ", given up"));
     }
 
     /**
@@ -236,8 +239,8 @@ final class ClusterDelivery {
 
     private boolean isDone(Map.Entry<String, NodeSession> node, String verb, String... more) {
         var words = new ArrayList<>(List.of(verb));
-        words.addAll(List.of(more));
         words.addAll(command.arguments().subList(1, command.arguments().size()));
+        words.addAll(List.of(more));
         var request =
                 new Request(command.user(), command.directory(), command.environment(), words);
         try {

@@ -108,6 +108,17 @@ final class DeliverySteps {
         }
     }
 
+    /** Makes the package that was checked there the active configuration. */
+    boolean apply(To to, Delivery.Content content) {
+        return tell(to, "delivery apply", Map.of("id", Integer.toString(content.id())));
+    }
+
+    /** Brings the former configuration back there. The command log says so. */
+    boolean undo(To to) {
+        String text = ClusterJoin.options(command).getOrDefault("text", "-E");
+        return tell(to, "delivery undo", Map.of("text", text + ", taken back"));
+    }
+
     /** The options with which a node checks what it got. */
     static Map<String, String> offer(
             long edition, String giver, List<String> nodes, Delivery.Content content) {

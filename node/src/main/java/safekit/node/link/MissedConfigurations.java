@@ -37,6 +37,7 @@ import safekit.node.command.DeliveryVerbs;
 import safekit.node.home.Home;
 import safekit.node.install.Delivery;
 import safekit.node.install.Editions;
+import safekit.node.install.UsedVariables;
 import safekit.node.local.Answer;
 import safekit.node.local.CommandFailed;
 
@@ -50,6 +51,9 @@ public final class MissedConfigurations {
 
     /** Where the nodes of a cluster speak seldom, a start does not wait until all were heard. */
     private static final long TO_HEAR_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** So long a start waits for a configuration that is being given out. */
+    private static final long TO_END_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /** After that, a start waits so long at most. */
     private static final long BEFORE_START_SECONDS = 30;
@@ -124,6 +128,10 @@ public final class MissedConfigurations {
         while (!members.isSettled() && System.nanoTime() - begin < TO_HEAR_NANOS) {
             LockSupport.parkNanos(POLL_NANOS);
         }
+        // A module that runs could not go back to the former configuration.
+        while (deliveries.goesOn(module) && System.nanoTime() - begin < TO_END_NANOS) {
+            LockSupport.parkNanos(POLL_NANOS);
+        }
         Future<?> done =
                 later.submit(
                         () -> {
@@ -133,7 +141,7 @@ public final class MissedConfigurations {
                                 boolean _ =
                                         one(module); // A newer one may follow what was interrupted.
                             }
-                            useOffered(module);
+                            endOrphan(module);
                         });
         try {
             done.get(BEFORE_START_SECONDS, TimeUnit.SECONDS);
@@ -145,15 +153,18 @@ public final class MissedConfigurations {
     }
 
     /**
-     * When a module starts with a configuration of which nobody who is there knows whether all
-     * nodes got it, it keeps that one: it must not change back under the application hours later.
+     * Ends a delivery of which nobody who is there knows the outcome, because the module starts.
+     * The former configuration comes back: if all others got the new one, this node has then merely
+     * missed it. A module that had none before keeps the new one, and the others get it from here.
      */
-    private void useOffered(String module) {
+    private void endOrphan(String module) {
         try {
             String seen = deliveries.stage(module);
             Editions.Offer offer = editions.offer(module);
             if (offer != null && deliveries.isOrphan(module, offer)) {
-                settle(module, seen, "keep=here");
+                boolean first = offer.before().isEmpty() && editions.isApplied(module, offer);
+                boolean unnumbered = offer.number() == 0; // An older version tells no outcome.
+                settle(module, seen, unnumbered ? "keep=here" : first ? "keep=on" : "keep=off");
             }
         } catch (IOException | CommandFailed e) {
             tell(module, String.valueOf(e.getMessage()));
@@ -218,7 +229,7 @@ public final class MissedConfigurations {
         }
         if (begun != null
                 && !others.containsKey(giver)
-                && !(members.isSettled() && members.isOff(giver))) {
+                && (!members.isSettled() || deliveries.goesOn(module))) {
             return false; // That node is at work, and its table has not come yet.
         }
         if (others.containsKey(giver)) {
@@ -293,17 +304,22 @@ public final class MissedConfigurations {
         try (NodeSession session = NodeSession.here(here, USER)) {
             String text = "text=-E %s, which was interrupted".formatted(module);
             var request =
-                    Request.of(
-                            USER,
+                    request(
+                            editions.offeredVariables(module),
                             "delivery settle",
                             "module=" + module,
                             "stage=" + seen,
                             keep,
                             text);
             if (session.ask(request, said) != 0) {
+                refusedAt.put(module, System.nanoTime());
                 throw new CommandFailed("the interrupted -E does not end: " + said);
             }
         }
+    }
+
+    private static Request request(UsedVariables variables, String... words) {
+        return new Request(USER, "/", variables.values(), List.of(words));
     }
 
     private void fetch(String module, String from, NodeSession.Opener sessions)
@@ -328,8 +344,8 @@ public final class MissedConfigurations {
                 module,
                 from);
         var said = new Said();
-        var request = Request.of(USER, "-E", "text=-E %s, missed, from %s".formatted(module, from));
-        var steps = new DeliverySteps(request, module, said);
+        String text = "text=-E %s, missed, from %s".formatted(module, from);
+        var steps = new DeliverySteps(request(missed.variables(), "-E", text), module, said);
         try (NodeSession session = NodeSession.here(here, USER)) {
             var to = new DeliverySteps.To(self, session);
             if (steps.begin(to, Map.of("giver", from, "missed", "on")) < 0) {
@@ -345,8 +361,9 @@ public final class MissedConfigurations {
                                             from,
                                             missed.nodes(),
                                             missed.content()))
-                            && steps.tell(to, "delivery apply", Map.of());
-            if (!steps.tell(to, done ? "delivery end" : "delivery undo", Map.of()) || !done) {
+                            && steps.apply(to, missed.content());
+            boolean ended = done ? steps.tell(to, "delivery end", Map.of()) : steps.undo(to);
+            if (!done || !ended) {
                 refusedAt.put(module, System.nanoTime());
                 throw new CommandFailed(
                         "it does not get the configuration that %s has: %s".formatted(from, said));
@@ -377,6 +394,7 @@ public final class MissedConfigurations {
                 List<String> nodes = List.of(line(lines).split(",", -1));
                 int id = Integer.parseInt(line(lines));
                 String key = line(lines);
+                UsedVariables variables = UsedVariables.parse(line(lines));
                 try (OutputStream out = Files.newOutputStream(archive)) {
                     for (String each = lines.readLine(); each != null; each = lines.readLine()) {
                         out.write(Base64.getDecoder().decode(each));
@@ -385,6 +403,7 @@ public final class MissedConfigurations {
                 return new Editions.Stored(
                         Long.parseLong(number),
                         nodes,
+                        variables,
                         new Delivery.Content(id, archive, key, false));
             }
         } finally {

@@ -174,9 +174,9 @@ public final class ModuleDelivery {
                             && commands.tell(
                                     to, gets ? "delivery check" : "delivery hold", options);
                 }
-                case APPLY -> !gets || commands.tell(to, "delivery apply", Map.of());
+                case APPLY -> !gets || commands.apply(to, content);
                 case END -> commands.tell(to, "delivery end", Map.of());
-                case UNDO -> !begun.contains(node) || commands.tell(to, "delivery undo", Map.of());
+                case UNDO -> !begun.contains(node) || commands.undo(to);
             };
         }
 

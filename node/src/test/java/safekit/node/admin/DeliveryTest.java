@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
 import java.util.Base64;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -21,6 +23,9 @@ import safekit.node.home.ModuleHome;
 class DeliveryTest {
     private static final String MODULE = "module=mirror";
     private static final String DELIVERY = "delivery=1a";
+
+    /** It is not in cluster.xml, so it never counts as off, and nothing ends by itself. */
+    private static final String GIVER = "giver=other";
 
     @TempDir private Path directory;
     private TestNode node;
@@ -67,9 +72,9 @@ class DeliveryTest {
     @Test
     void a_package_with_a_path_that_leads_outside_changes_nothing() throws IOException {
         String before = edited();
-        TestNode.ok(give("begin", "giver=node2"));
+        TestNode.ok(give("begin", GIVER));
         TestNode.ok(give("part", "first=on", zip("conf/../../../escaped", "x")));
-        assertThat(give("check", "edition=5", "giver=node2").err())
+        assertThat(give("check", "edition=5", GIVER).err())
                 .contains("holds a file outside of the module: conf/../../../escaped");
         TestNode.ok(give("undo"));
         assertThat(edited()).isEqualTo(before);
@@ -79,7 +84,7 @@ class DeliveryTest {
 
     @Test
     void an_upload_without_end_is_refused_and_fills_no_disk() throws IOException {
-        TestNode.ok(give("begin", "giver=node2"));
+        TestNode.ok(give("begin", GIVER));
         String piece = "data=" + Base64.getEncoder().encodeToString(new byte[700 << 10]);
         TestNode.Result last = give("part", "first=on", piece);
         for (int i = 0; i < 100 && last.code() == 0; i++) {
@@ -91,9 +96,9 @@ class DeliveryTest {
 
     /** The node that gives it falls silent after this one has applied it. */
     private void interrupted(String text) throws IOException {
-        TestNode.ok(give("begin", "giver=node2"));
+        TestNode.ok(give("begin", GIVER));
         TestNode.ok(give("part", "first=on", zip("conf/userconfig.xml", text)));
-        TestNode.ok(give("check", "edition=5", "giver=node2"));
+        TestNode.ok(give("check", "edition=5", GIVER));
         TestNode.ok(give("apply"));
         assertThat(active()).isEqualTo(text);
     }
@@ -129,10 +134,10 @@ class DeliveryTest {
     @Test
     void an_interruption_before_it_was_applied_is_undone_by_the_next_start() throws IOException {
         String before = edited();
-        TestNode.ok(give("begin", "giver=node2"));
+        TestNode.ok(give("begin", GIVER));
         TestNode.ok(
                 give("part", "first=on", zip("conf/userconfig.xml", before.replace("3000", "4"))));
-        TestNode.Result _ = give("check", "edition=5", "giver=node2");
+        TestNode.Result _ = give("check", "edition=5", GIVER);
         assertThat(edited()).isNotEqualTo(before);
         node.restartDaemon();
         assertThat(edited()).isEqualTo(before);
@@ -140,27 +145,71 @@ class DeliveryTest {
 
     @Test
     void who_comes_while_this_node_gets_what_it_missed_waits_for_that() throws Exception {
-        TestNode.ok(give("begin", "giver=node2", "missed=on"));
-        var second = new CompletableFuture<TestNode.Result>();
-        var thread =
-                Thread.ofPlatform()
-                        .start(
-                                () -> {
-                                    try {
-                                        second.complete(
-                                                node.run(
-                                                        "delivery begin",
-                                                        MODULE,
-                                                        "delivery=2b",
-                                                        "giver=node2"));
-                                    } catch (IOException e) {
-                                        second.completeExceptionally(e);
-                                    }
-                                });
-        TestNode.await("it waits", () -> thread.getState() != Thread.State.NEW);
+        TestNode.ok(give("begin", GIVER, "missed=on"));
+        var second =
+                new FutureTask<>(() -> node.run("delivery begin", MODULE, "delivery=2b", GIVER));
+        Thread.ofPlatform().start(second);
+        TestNode.await("it waits", DeliveryTest::somebodyWaitsForTheModule);
         assertThat(second).isNotDone();
         TestNode.ok(give("end"));
         assertThat(second.get().code()).isZero();
+    }
+
+    private static boolean somebodyWaitsForTheModule() {
+        return Thread.getAllStackTraces().values().stream()
+                .flatMap(Arrays::stream)
+                .anyMatch(frame -> frame.getMethodName().equals("refuseOthers"));
+    }
+
+    @Test
+    void the_former_comes_back_although_the_same_change_was_edited_here() throws IOException {
+        String before = edited();
+        Files.writeString(mirror.userconfig(), before.replace("3000", "4000"));
+        bring(mirror.current());
+        TestNode.ok(give("check", "edition=5", GIVER));
+        TestNode.ok(give("apply"));
+        assertThat(active()).contains("4000");
+        TestNode.ok(give("undo"));
+        assertThat(active()).isEqualTo(edited()).isEqualTo(before);
+    }
+
+    /** Begins a delivery with the files of this directory. */
+    private void bring(Path files) throws IOException {
+        Path archive = directory.resolve("sent.safe");
+        TestNode.pack(files, archive);
+        TestNode.ok(give("begin", GIVER));
+        String data = Base64.getEncoder().encodeToString(Files.readAllBytes(archive));
+        TestNode.ok(give("part", "first=on", "data=" + data));
+    }
+
+    @Test
+    void a_new_module_gets_its_id_and_the_one_that_had_it_gets_another() throws IOException {
+        String text = edited();
+        TestNode.ok(node.run("module uninstall", MODULE));
+        TestNode.ok(node.run("module install", "module=early", "file=notes.safe", "id=1"));
+        TestNode.ok(give("begin", GIVER));
+        TestNode.ok(give("part", "first=on", zip("conf/userconfig.xml", text)));
+        TestNode.ok(give("check", "edition=5", "id=1", GIVER));
+        TestNode.ok(give("apply", "id=1"));
+        TestNode.ok(give("end"));
+        assertThat(node.run("module listid").out()).isEqualTo("early 2\nmirror 1\n");
+    }
+
+    @Test
+    void a_private_script_stays_private() throws IOException {
+        Path script = mirror.current().resolve("bin/start_prim");
+        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+        TestNode.ok(node.run("config", MODULE));
+        String date = node.run("confhistory", MODULE).out().split(" ", -1)[0];
+        TestNode.ok(node.run("confrestore", MODULE, "date=" + date));
+        assertThat(mode(script)).isEqualTo("rwx------");
+        assertThat(mode(script.resolveSibling("stop_prim"))).isEqualTo("rwxr-xr-x");
+        assertThat(mode(mirror.current().resolveSibling("lastconfig/mirror_" + date + ".safe")))
+                .isEqualTo("rw-------");
+    }
+
+    private static String mode(Path file) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
     }
 
     /** A purge of the package leaves quarantines, because they are the only copy. */

@@ -17,8 +17,9 @@ import safekit.sim.chance.Draw;
  * Gives configurations to all nodes that are there, and interrupts that: machines lose power and
  * connections break, in the middle of each step. In the end all nodes return and hear each other.
  * Then all must have the same configuration: the last one that was confirmed, or one that was
- * interrupted after it. None that was refused may come back. Only a node whose administrator did
- * not wait for the others may differ, and status tells him that.
+ * interrupted after it. None that was refused may come back. A node may differ only when its
+ * administrator gave out another one while the last one was in doubt there, and that failed: {@code
+ * safekit status} then names it.
  */
 public final class DeliverySimulation {
     /** Enough for each node to settle what was interrupted and to get the newest. */
@@ -217,7 +218,7 @@ public final class DeliverySimulation {
         for (Node node : nodes.values()) {
             Node giver = nodes.get(node.held.giver());
             if (node.up && giver != null && !giver.isReached() && chance.oneIn(4)) {
-                node.decide(); // The module starts.
+                node.undo(); // The module starts.
             }
         }
     }
