@@ -73,7 +73,7 @@ public final class Membership {
     private long turnedAt;
     private long running;
     private long nextPulseAt;
-    private final Known known;
+    private final NodeNews known;
     private boolean news;
 
     /**
@@ -106,7 +106,7 @@ public final class Membership {
         Check.that(life > 0, "a life begins above 0");
         this.settings = settings;
         turnedAt = now;
-        known = new Known(settings.nodes());
+        known = new NodeNews(settings.nodes());
         known.set(settings.self(), life, 0, false);
         contact = new long[settings.nodes()];
         contactAt = new long[settings.nodes()];
@@ -153,7 +153,7 @@ public final class Membership {
     public long alive() {
         long alive = 0;
         for (int node = 0; node < settings.nodes(); node++) {
-            alive = Known.with(alive, node, alive(node));
+            alive = NodeNews.with(alive, node, alive(node));
         }
         return alive;
     }
@@ -187,7 +187,7 @@ public final class Membership {
     }
 
     private boolean open() {
-        return Known.has(known.open(), settings.self());
+        return NodeNews.has(known.open(), settings.self());
     }
 
     /** Makes the next pulse go out at once, because others wait for the news in it. */
@@ -258,7 +258,7 @@ public final class Membership {
     private long ahead(long alive) {
         long highest = 0;
         for (int node = 0; node < settings.nodes(); node++) {
-            if (Known.has(alive, node)) {
+            if (NodeNews.has(alive, node)) {
                 highest = Math.max(highest, known.installed(node));
             }
         }
@@ -285,14 +285,14 @@ public final class Membership {
         long patience = 2L * settings.leaderLost() * settings.pulseNanos();
         long stuck = 0;
         for (int node = 0; node < settings.nodes(); node++) {
-            stuck = Known.with(stuck, node, running - currentAt[node] > patience);
+            stuck = NodeNews.with(stuck, node, running - currentAt[node] > patience);
         }
         return stuck;
     }
 
     private boolean allHaveIt(long able) {
         for (int node = 0; node < settings.nodes(); node++) {
-            if (Known.has(able, node) && known.installed(node) < view.number()) {
+            if (NodeNews.has(able, node) && known.installed(node) < view.number()) {
                 return false;
             }
         }
@@ -310,7 +310,7 @@ public final class Membership {
 
     private void heard(Pulse pulse, List<Effect> effects) {
         int self = settings.self();
-        Known theirs = pulse.known();
+        NodeNews theirs = pulse.known();
         if (pulse.from() == self || theirs.nodes() != settings.nodes()) {
             return;
         }
@@ -327,7 +327,7 @@ public final class Membership {
             // Anything that is not newer than the last contact was learnt together with it.
             if (theirs.life(node) > contact[node] && node != self) {
                 known.learn(node, theirs);
-                if (mutual && Known.has(theirs.alive(), node)) {
+                if (mutual && NodeNews.has(theirs.alive(), node)) {
                     contact[node] = theirs.life(node);
                     contactAt[node] = running;
                 }

@@ -34,7 +34,7 @@ public final class Preferences {
         this.power = power.clone();
         long some = 0;
         for (int node = 0; node < power.length; node++) {
-            some = Known.with(some, node, power[node] > 0);
+            some = NodeNews.with(some, node, power[node] > 0);
         }
         candidates = some;
     }
@@ -59,7 +59,7 @@ public final class Preferences {
                 places.add(nextPlace());
             }
             int node = places.get(place)[bucket];
-            if (Known.has(members, node)) {
+            if (NodeNews.has(members, node)) {
                 return node;
             }
             place++;
@@ -85,7 +85,7 @@ public final class Preferences {
         int[] lacking = Shares.of(Buckets.COUNT, power, candidates & ~missing);
         for (int bucket = 0; bucket < Buckets.COUNT; bucket++) {
             for (int[] place : places) {
-                if (!Known.has(missing, place[bucket])) {
+                if (!NodeNews.has(missing, place[bucket])) {
                     lacking[place[bucket]]--;
                     break;
                 }
@@ -111,7 +111,7 @@ public final class Preferences {
     private int mostLacking(long missing, int[] lacking) {
         int most = Long.numberOfTrailingZeros(candidates & ~missing);
         for (int node = most + 1; node < lacking.length; node++) {
-            boolean there = Known.has(candidates & ~missing, node);
+            boolean there = NodeNews.has(candidates & ~missing, node);
             most = there && lacking[node] > lacking[most] ? node : most;
         }
         return most;

@@ -8,4 +8,4 @@ package safekit.core.farm;
  * @param known what the sender knows; it does not change any more
  * @param view the view that the sender uses
  */
-public record Pulse(int from, Known known, View view) {}
+public record Pulse(int from, NodeNews known, View view) {}

@@ -142,7 +142,7 @@ public final class Judgement {
             if (member.isSilent()) {
                 silent.add(member.node());
             }
-            for (Member.Known known : member.modules()) {
+            for (Member.ConfiguredModule known : member.modules()) {
                 @Nullable Condition condition = known.condition();
                 if (known.module().equals(module) && condition != null) {
                     conditions.put(member.node(), condition);

@@ -10,7 +10,7 @@ import safekit.core.config.module.service.Mode;
  * @param silence why nothing is known of the node; empty when it is heard
  * @param modules the modules that are configured on the node
  */
-public record Member(String node, String silence, List<Known> modules) {
+public record Member(String node, String silence, List<ConfiguredModule> modules) {
     public Member {
         modules = List.copyOf(modules);
     }
@@ -20,7 +20,7 @@ public record Member(String node, String silence, List<Known> modules) {
      *
      * @param condition null when the node does not tell it, because its version is older
      */
-    public record Known(String module, Mode mode, @Nullable Condition condition) {}
+    public record ConfiguredModule(String module, Mode mode, @Nullable Condition condition) {}
 
     boolean isSilent() {
         return !silence.isEmpty();

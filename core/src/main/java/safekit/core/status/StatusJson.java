@@ -45,7 +45,7 @@ public final class StatusJson {
         flag("safe", line.safe()).then();
         var places = new ArrayList<Place>();
         for (Member member : report.members()) {
-            for (Member.Known known : member.modules()) {
+            for (Member.ConfiguredModule known : member.modules()) {
                 if (known.module().equals(line.module())) {
                     places.add(new Place(member.node(), known.condition()));
                 }

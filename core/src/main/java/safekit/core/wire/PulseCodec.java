@@ -11,7 +11,7 @@ import safekit.core.bytes.Reader;
 import safekit.core.bytes.Refused;
 import safekit.core.bytes.Writer;
 import safekit.core.config.IpAddress;
-import safekit.core.farm.Known;
+import safekit.core.farm.NodeNews;
 import safekit.core.farm.Pulse;
 import safekit.core.farm.View;
 
@@ -71,7 +71,7 @@ public final class PulseCodec {
     /** Reads a message that is already decrypted. */
     public static Told read(Message message, Identity me) throws Refused {
         Reader in = message.body();
-        Known known = known(in, me.nodes());
+        NodeNews known = known(in, me.nodes());
         View view = view(in, me.nodes());
         int node = message.header().node();
         int count = in.u8("interfaces");
@@ -90,7 +90,7 @@ public final class PulseCodec {
     }
 
     private static void write(Writer out, Told told) {
-        Known known = told.pulse().known();
+        NodeNews known = told.pulse().known();
         out.u8(known.nodes()).u64(known.open()).u64(known.alive());
         for (int node = 0; node < known.nodes(); node++) {
             out.u64(known.life(node)).i32(number(known.installed(node)));
@@ -113,14 +113,14 @@ public final class PulseCodec {
         return (int) view;
     }
 
-    private static Known known(Reader in, int nodes) throws Refused {
+    private static NodeNews known(Reader in, int nodes) throws Refused {
         int count = in.u8("nodes");
         if (count != nodes) {
             throw in.malformed("nodes", "" + count, "" + nodes);
         }
         long open = nodes(in, "nodes that want traffic", nodes);
         long alive = nodes(in, "living nodes", nodes);
-        var known = new Known(nodes);
+        var known = new NodeNews(nodes);
         for (int node = 0; node < nodes; node++) {
             long life = in.positive64("life");
             if (life > LIFE_MAX) {

@@ -36,19 +36,6 @@ class LinksTest {
     private static final Pattern UNKNOWN =
             Pattern.compile("\\b(?:spec|OPEN) \\d\\d|\\bdesign(?:\\.md| section)");
 
-    /** Parts in which no comment cites such a text any more. */
-    private static final List<String> CLEAN =
-            List.of(
-                    "core",
-                    "sim",
-                    "linux",
-                    "replication",
-                    "node",
-                    "cli",
-                    "lab",
-                    "bench",
-                    "packaging");
-
     @Test
     void links_lead_to_files_and_headings() throws IOException {
         List<String> broken = new ArrayList<>();
@@ -93,12 +80,10 @@ class LinksTest {
         List<String> found = new ArrayList<>();
         for (Path file : files("")) {
             Path name = ROOT.relativize(file);
-            if (CLEAN.contains(name.getName(0).toString())) {
-                // One character for each byte: some files are images.
-                UNKNOWN.matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
-                        .results()
-                        .forEach(cited -> found.add(name + ": " + cited.group()));
-            }
+            // One character for each byte: some files are images.
+            UNKNOWN.matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
+                    .results()
+                    .forEach(cited -> found.add(name + ": " + cited.group()));
         }
         assertThat(found).isEmpty();
     }

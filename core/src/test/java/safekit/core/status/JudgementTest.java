@@ -191,7 +191,9 @@ class JudgementTest {
 
     @Test
     void a_node_of_an_older_version_does_not_tell() {
-        var old = new Member("node2", "", List.of(new Member.Known("db", Mode.MIRROR, null)));
+        var old =
+                new Member(
+                        "node2", "", List.of(new Member.ConfiguredModule("db", Mode.MIRROR, null)));
         StatusReport report =
                 Judgement.of(
                         "node1", List.of(member("node1", "db", Mode.MIRROR, PRIM), old), List.of());
@@ -309,7 +311,8 @@ class JudgementTest {
             String node, String module, Mode mode, @Nullable Condition condition) {
         return condition == null
                 ? new Member(node, "nothing is heard of it", List.of())
-                : new Member(node, "", List.of(new Member.Known(module, mode, condition)));
+                : new Member(
+                        node, "", List.of(new Member.ConfiguredModule(module, mode, condition)));
     }
 
     private static Matter only(StatusReport report) {

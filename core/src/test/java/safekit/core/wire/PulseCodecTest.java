@@ -16,7 +16,7 @@ import safekit.core.bytes.Golden;
 import safekit.core.bytes.Refused;
 import safekit.core.bytes.Seeds;
 import safekit.core.config.IpAddress;
-import safekit.core.farm.Known;
+import safekit.core.farm.NodeNews;
 import safekit.core.farm.Pulse;
 import safekit.core.farm.View;
 
@@ -33,7 +33,7 @@ class PulseCodecTest {
 
     private static PulseCodec.Told told(Random random, int nodes, int interfaces) {
         long all = nodes == Long.SIZE ? -1 : (1L << nodes) - 1;
-        var known = new Known(nodes);
+        var known = new NodeNews(nodes);
         for (int node = 0; node < nodes; node++) {
             known.set(node, random.nextLong() >>> 2, random.nextInt(1 << 30), random.nextBoolean());
         }

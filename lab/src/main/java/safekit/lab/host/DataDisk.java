@@ -65,7 +65,7 @@ final class DataDisk {
     }
 
     /** Ends {@link #refuseWrites}. */
-    void takeWrites() {
+    void acceptWrites() {
         Shell.must("chattr", "-i", image.toString());
     }
 

@@ -63,7 +63,7 @@ public final class SmallDisk implements AutoCloseable {
      * is checked and mounted again.
      */
     public void repair() {
-        disk.takeWrites();
+        disk.acceptWrites();
         // Waits for programs that still close their files there.
         sh(
                 "while mountpoint -q %1$s; do umount %1$s || sleep 0.2; done; e2fsck -p %2$s;"

@@ -36,10 +36,10 @@ final class AttributeRequests {
     private static final int SPACE_BYTES = 80;
     private static final byte[] OWN = FuseMount.OWN_ATTRIBUTES.getBytes(StandardCharsets.US_ASCII);
 
-    private final Served served;
+    private final MountState served;
     private final FileRequests files;
 
-    AttributeRequests(Served served, FileRequests files) {
+    AttributeRequests(MountState served, FileRequests files) {
         this.served = served;
         this.files = files;
     }

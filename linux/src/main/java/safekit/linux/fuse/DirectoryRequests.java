@@ -15,9 +15,9 @@ final class DirectoryRequests {
     private static final int GROWTH_WITH_ATTRIBUTES = 7;
     private static final int REFERENCE = OpenFlags.PATH;
 
-    private final Served served;
+    private final MountState served;
 
-    DirectoryRequests(Served served) {
+    DirectoryRequests(MountState served) {
         this.served = served;
     }
 

@@ -7,13 +7,13 @@ import safekit.linux.sys.Errno;
  * a negated errno, or {@link Exchange#ANSWERED}. All workers share one object; thread-safe.
  */
 final class Dispatch {
-    private final Served served;
+    private final MountState served;
     private final FileRequests files;
     private final NameRequests names;
     private final AttributeRequests attributes;
     private final DirectoryRequests directories;
 
-    Dispatch(Served served) {
+    Dispatch(MountState served) {
         this.served = served;
         files = new FileRequests(served);
         names = new NameRequests(served, files);

@@ -39,7 +39,7 @@ final class Exchange {
                 public void fail(int errno) {}
             };
 
-    private final Served served;
+    private final MountState served;
     private final Channel channel;
     private final MemorySegment buffers = Arena.ofAuto().allocate(2 * BUFFER_BYTES, ALIGNMENT);
     private MemorySegment written = MemorySegment.NULL;
@@ -55,7 +55,7 @@ final class Exchange {
     final Credentials credentials = new Credentials();
     private final FreeSpace space;
 
-    Exchange(Served served, Channel channel) {
+    Exchange(MountState served, Channel channel) {
         this.served = served;
         this.channel = channel;
         space = new FreeSpace(served.tree);

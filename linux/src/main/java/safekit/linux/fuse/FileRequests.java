@@ -25,9 +25,9 @@ final class FileRequests {
     private static final int KEEP_SIZE = 1;
     private static final int SEEK_DATA = 3;
 
-    private final Served served;
+    private final MountState served;
 
-    FileRequests(Served served) {
+    FileRequests(MountState served) {
         this.served = served;
     }
 

@@ -56,11 +56,11 @@ public final class FuseMount implements Closeable {
     private static final long RESTRICTIONS = 2 | 4 | 8;
 
     private final Path directory;
-    private final Served served;
+    private final MountState served;
     private final Session session;
     private final Mount mount;
 
-    private FuseMount(Path directory, Served served, Session session, Mount mount) {
+    private FuseMount(Path directory, MountState served, Session session, Mount mount) {
         this.directory = directory;
         this.served = served;
         this.session = session;
@@ -84,7 +84,7 @@ public final class FuseMount implements Closeable {
             FuseOptions options,
             Consumer<Throwable> failures)
             throws IOException {
-        var served = new Served(tree, sink, options);
+        var served = new MountState(tree, sink, options);
         var session = new Session(served, failures);
         String data =
                 "fd="

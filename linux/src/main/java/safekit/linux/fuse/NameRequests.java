@@ -15,11 +15,11 @@ final class NameRequests {
     private static final int EXCHANGE_NAMES = 2;
     private static final int WHITEOUT = 4;
 
-    private final Served served;
+    private final MountState served;
     private final LowerTree tree;
     private final FileRequests files;
 
-    NameRequests(Served served, FileRequests files) {
+    NameRequests(MountState served, FileRequests files) {
         this.served = served;
         this.tree = served.tree;
         this.files = files;
@@ -345,7 +345,7 @@ final class NameRequests {
 
     private int entry(Exchange x) {
         long node = served.node(x.status.inode);
-        if (node != Served.ROOT) {
+        if (node != MountState.ROOT) {
             served.inodes.remember(node, x.status.generation);
         }
         x.answer.entry(0, node, x.status);

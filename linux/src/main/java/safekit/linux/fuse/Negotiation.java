@@ -24,7 +24,7 @@ final class Negotiation {
 
     private Negotiation() {}
 
-    static int answer(Exchange x, Served served) {
+    static int answer(Exchange x, MountState served) {
         FuseOptions options = served.options;
         int major = x.request.intAt(0);
         int minor = x.request.intAt(4);
@@ -58,7 +58,7 @@ final class Negotiation {
     }
 
     /** Answers the flags above bit 31 and the fields that belong to them. */
-    private static void extended(Exchange x, Served served, long at) {
+    private static void extended(Exchange x, MountState served, long at) {
         int offered = x.request.intAt(FLAGS_2);
         int taken = 0;
         if ((offered & PASSTHROUGH) != 0 && !served.options.writeback()) {

@@ -25,7 +25,7 @@ final class Session {
 
     private static final byte[] DEVICE = "/dev/fuse".getBytes(StandardCharsets.US_ASCII);
 
-    private final Served served;
+    private final MountState served;
     private final Dispatch dispatch;
     private final DeviceChannel first;
     private final List<DeviceChannel> channels = new ArrayList<>();
@@ -33,7 +33,7 @@ final class Session {
     private final CountDownLatch running;
 
     /** Opens the device. {@code failures} is told when it can no longer be read. */
-    Session(Served served, Consumer<Throwable> failures) throws IOException {
+    Session(MountState served, Consumer<Throwable> failures) throws IOException {
         this.served = served;
         this.failures = failures;
         dispatch = new Dispatch(served);

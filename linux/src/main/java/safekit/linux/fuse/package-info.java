@@ -8,8 +8,8 @@
  * <p>{@link safekit.linux.fuse.FuseMount} mounts and unmounts. {@code Session} reads the device
  * with one {@code Exchange} (buffers, request, answer, change) for each worker, {@code Dispatch}
  * chooses among {@code NameRequests}, {@code FileRequests}, {@code AttributeRequests} and {@code
- * DirectoryRequests}, which share {@code Served}: the tree, the inodes that the kernel knows, the
- * open files, those without a name ({@code UnnamedFiles}), those that the kernel reads and writes
- * without us ({@code Backings}), the locks and the replies.
+ * DirectoryRequests}, which share {@code MountState}: the tree, the inodes that the kernel knows,
+ * the open files, those without a name ({@code UnnamedFiles}), those that the kernel reads and
+ * writes without us ({@code Backings}), the locks and the replies.
  */
 package safekit.linux.fuse;

@@ -127,7 +127,7 @@ final class PacketSocket implements AutoCloseable {
     }
 
     /** Makes the interface receive every frame as long as the socket is open. */
-    void takeAll() throws CallFailed {
+    void receiveEverything() throws CallFailed {
         join(PROMISCUOUS, MacAddress.NONE);
     }
 

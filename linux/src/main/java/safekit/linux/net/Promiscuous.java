@@ -18,7 +18,7 @@ public final class Promiscuous implements AutoCloseable {
     public static Promiscuous open(Interface link) throws IOException {
         var socket = PacketSocket.open(link, PacketSocket.NOTHING);
         try {
-            socket.takeAll();
+            socket.receiveEverything();
             return new Promiscuous(socket);
         } catch (CallFailed failed) {
             socket.close();

@@ -18,10 +18,10 @@ final class Conversation {
     private final Dispatch dispatch;
     private long unique = 1000;
 
-    final Served served;
+    final MountState served;
 
     Conversation(LowerTree tree, ChangeSink sink) {
-        served = new Served(tree, sink, FuseOptions.WRITE_THROUGH);
+        served = new MountState(tree, sink, FuseOptions.WRITE_THROUGH);
         dispatch = new Dispatch(served);
         exchange = new Exchange(served, this::sent);
     }

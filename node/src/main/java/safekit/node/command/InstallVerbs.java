@@ -181,7 +181,7 @@ public final class InstallVerbs {
 
     private Commands.Act alone(Commands.Act act) {
         return (call, answer) -> {
-            takeTurn(answer);
+            awaitTurn(answer);
             try {
                 act.run(call, answer);
             } finally {
@@ -190,7 +190,7 @@ public final class InstallVerbs {
         };
     }
 
-    private void takeTurn(Answer answer) throws CommandFailed {
+    private void awaitTurn(Answer answer) throws CommandFailed {
         if (one.tryLock()) {
             return;
         }
@@ -284,7 +284,7 @@ public final class InstallVerbs {
                     if (call.has("peer")) {
                         pairs.name(module, call.text("peer"));
                     }
-                    takeId(call, answer);
+                    adoptId(call, answer);
                     ModuleConfig before = former(module);
                     var noLonger = new ArrayList<>(FreedDirectories.of(before));
                     configuration.config(
@@ -331,7 +331,7 @@ public final class InstallVerbs {
      * Gives the module the id that it has on the other nodes, because with different ids they would
      * not hear each other. Another module that has this id here gets a new one.
      */
-    private void takeId(Invocation call, Answer answer) throws IOException, CommandFailed {
+    private void adoptId(Invocation call, Answer answer) throws IOException, CommandFailed {
         String name = call.module();
         Map<String, Integer> here = modules.installed();
         var wanted = new HashMap<>(nodes.configuredElsewhere(here));

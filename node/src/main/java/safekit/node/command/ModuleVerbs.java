@@ -24,10 +24,10 @@ import safekit.node.store.KeptLoopCounter;
 import safekit.node.supervision.BootStarts;
 import safekit.node.supervision.Endings;
 import safekit.node.supervision.ModuleStates;
+import safekit.node.supervision.StartMark;
 import safekit.node.supervision.Stops;
 import safekit.node.supervision.SupervisedProcess;
 import safekit.node.supervision.Supervisor;
-import safekit.node.supervision.WasStarted;
 import safekit.node.warden.Records;
 
 /** The commands that start and stop modules and change their states. */
@@ -123,7 +123,7 @@ public final class ModuleVerbs {
             }
             throw refused;
         }
-        WasStarted.of(module).set();
+        StartMark.of(module).set();
         var decision = new StartDecision(supervisor, states, records);
         if (command == Command.start) {
             decision.awaitBegin(name, answer);
@@ -151,7 +151,7 @@ public final class ModuleVerbs {
         try {
             decision.await(module.name(), command, mark, answer);
         } catch (CommandFailed refused) {
-            WasStarted.of(module).clear();
+            StartMark.of(module).clear();
             throw refused;
         }
     }
@@ -160,7 +160,7 @@ public final class ModuleVerbs {
         ModuleHome module = modules.required(call.module());
         stops.ordered(module.name());
         if (!call.counted()) {
-            WasStarted.of(module).clear();
+            StartMark.of(module).clear();
         }
         boots.cancel(module);
         if (supervisor.isStopped(module.name())) {
@@ -213,7 +213,7 @@ public final class ModuleVerbs {
         ModuleHome home = modules.required(call.module());
         String module = home.name();
         stops.ordered(module);
-        WasStarted.of(home).clear();
+        StartMark.of(home).clear();
         boots.cancel(home);
         if (supervisor.isStopped(module)) {
             supervisor.hurry(module);

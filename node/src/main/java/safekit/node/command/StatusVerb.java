@@ -94,29 +94,33 @@ public final class StatusVerb {
         return Judgement.of(applied.ownNode(), all, others);
     }
 
-    private static List<Member.Known> told(MemberTable table) {
-        var known = new ArrayList<Member.Known>();
+    private static List<Member.ConfiguredModule> told(MemberTable table) {
+        var known = new ArrayList<Member.ConfiguredModule>();
         for (MemberTable.Module module : table.modules()) {
             String words = table.conditions().getOrDefault(module.name(), "");
-            known.add(new Member.Known(module.name(), module.mode(), Condition.parse(words)));
+            known.add(
+                    new Member.ConfiguredModule(
+                            module.name(), module.mode(), Condition.parse(words)));
         }
         return known;
     }
 
     /** The modules of this node, each with its condition at this moment. */
-    List<Member.Known> own() throws IOException {
+    List<Member.ConfiguredModule> own() throws IOException {
         var running = new TreeMap<String, String>();
         for (String name : modules.configured()) {
             running.put(name, said(name));
         }
-        var known = new ArrayList<Member.Known>();
+        var known = new ArrayList<Member.ConfiguredModule>();
         conditions
                 .now(running)
                 .forEach(
                         (name, condition) -> {
                             ModuleConfig config = modules.readable(name);
                             if (config != null) {
-                                known.add(new Member.Known(name, config.mode(), condition));
+                                known.add(
+                                        new Member.ConfiguredModule(
+                                                name, config.mode(), condition));
                             }
                         });
         return known;

@@ -31,7 +31,7 @@ public final class UpgradeVerbs {
 
     /** Asks the modules of this node how they are at this moment. */
     interface OwnModules {
-        List<Member.Known> now() throws IOException;
+        List<Member.ConfiguredModule> now() throws IOException;
     }
 
     /**
@@ -51,7 +51,7 @@ public final class UpgradeVerbs {
 
     private NodeReport report() throws IOException {
         var known = new ArrayList<NodeReport.Module>();
-        for (Member.Known each : modules.now()) {
+        for (Member.ConfiguredModule each : modules.now()) {
             Condition condition = each.condition();
             if (condition != null) {
                 boolean yet = starts.test(each.module());

@@ -19,8 +19,8 @@ import safekit.node.local.CommandFailed;
 import safekit.node.supervision.BootStarts;
 import safekit.node.supervision.Endings;
 import safekit.node.supervision.ModuleStates;
+import safekit.node.supervision.StartMark;
 import safekit.node.supervision.Supervisor;
-import safekit.node.supervision.WasStarted;
 
 /**
  * The commands {@code waitstart}, {@code waitstop} and {@code waitstate}. They end with 0 when the
@@ -103,7 +103,7 @@ final class WaitVerbs {
         Substate substate = wanted == ModuleState.STOP ? Substate.NotReady : Substate.Ready;
         var target = new DisplayState(wanted, substate);
         // A module that was never started may still be. One that ran and ended will not come back.
-        boolean[] ran = {WasStarted.of(module).isSet()};
+        boolean[] ran = {StartMark.of(module).isSet()};
         return await(
                 call,
                 answer,

@@ -10,6 +10,7 @@ import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.generation.Tuple;
 import safekit.linux.file.LowerFile;
 import safekit.linux.file.LowerTree;
+import safekit.linux.fuse.FuseMount;
 import safekit.linux.mount.Detach;
 import safekit.linux.mount.Fence;
 import safekit.linux.sys.Errno;
@@ -22,7 +23,6 @@ import safekit.replication.DirectoryMark;
  * process of the module may run, and nobody else may have its tuple open.
  */
 public final class FreedDirectories {
-    private static final String MOUNT_TYPE = "fuse.safekit";
 
     private FreedDirectories() {}
 
@@ -62,7 +62,7 @@ public final class FreedDirectories {
     /** Removes the mounts that protect the directories. */
     public static void lift(List<Path> directories) throws IOException {
         for (Path directory : directories) {
-            boolean _ = Detach.top(directory, MOUNT_TYPE);
+            boolean _ = Detach.top(directory, FuseMount.TYPE);
             boolean _ = Fence.lift(directory);
         }
     }

@@ -97,7 +97,7 @@ public final class BootStarts {
         Instant boot =
                 ProcessHandle.of(1).flatMap(first -> first.info().startInstant()).orElse(null);
         boolean since = ended != null && boot != null && ended.isAfter(boot);
-        return since && WasStarted.of(module).isSet();
+        return since && StartMark.of(module).isSet();
     }
 
     /**

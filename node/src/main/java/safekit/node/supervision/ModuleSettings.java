@@ -63,7 +63,7 @@ public record ModuleSettings(Modules modules, ClusterSight sight, Pulses pulses)
         return set != null
                 ? set
                 : configured == BootSetting.ON
-                        || (configured == BootSetting.AUTO && WasStarted.of(module).isSet());
+                        || (configured == BootSetting.AUTO && StartMark.of(module).isSet());
     }
 
     /**

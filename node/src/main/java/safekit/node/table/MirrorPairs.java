@@ -145,7 +145,7 @@ public final class MirrorPairs {
                 switch (pair) {
                     case MirrorPair.Unknown(String why) -> new KeptPair(kept.nodes(), why);
                     // A node that left the cluster for a while comes back to its pair.
-                    case MirrorPair.Known known ->
+                    case MirrorPair.Nodes known ->
                             kept.nodes().isEmpty() || elsewhere.containsKey(known.other(own))
                                     ? new KeptPair(known.nodes(), "")
                                     : new KeptPair(kept.nodes(), "");

@@ -17,7 +17,7 @@ import safekit.node.install.Modules;
 import safekit.node.store.TupleFile;
 import safekit.node.supervision.ClusterSight;
 import safekit.node.supervision.Endings;
-import safekit.node.supervision.WasStarted;
+import safekit.node.supervision.StartMark;
 
 /**
  * Knows how the configured modules of this node are, so that {@code safekit status} can show it on
@@ -97,7 +97,7 @@ public final class ModuleConditions {
         Condition known = stopped.get(module);
         if (known != null
                 && known.end() == Condition.End.BY_ITSELF
-                && !WasStarted.of(home.module(module)).isSet()) {
+                && !StartMark.of(home.module(module)).isSet()) {
             stopped.remove(module); // An administrator has confirmed the end with a stop.
         }
         return stopped.computeIfAbsent(module, this::ended);
@@ -109,7 +109,7 @@ public final class ModuleConditions {
         Condition.End end =
                 !Files.exists(place.log())
                         ? Condition.End.NEVER_RAN
-                        : ending.ordered() || !WasStarted.of(place).isSet()
+                        : ending.ordered() || !StartMark.of(place).isSet()
                                 ? Condition.End.ORDERED
                                 : Condition.End.BY_ITSELF;
         return Condition.stopped(copy(place), end, ending.ordered() ? "" : ending.reason());

@@ -12,11 +12,9 @@ import safekit.core.config.module.service.Mode;
 import safekit.core.script.Action;
 import safekit.core.script.ScriptCall;
 import safekit.core.script.ScriptTable;
+import safekit.linux.fuse.FuseMount;
 import safekit.linux.mount.Detach;
 import safekit.linux.mount.Fence;
-import safekit.linux.mount.FuseConnections;
-import safekit.linux.mount.Mount;
-import safekit.linux.mount.MountTable;
 import safekit.node.address.VirtualAddresses;
 import safekit.node.farm.FarmTraffic;
 import safekit.node.home.ModuleHome;
@@ -29,8 +27,6 @@ import safekit.node.store.ModuleLog;
  * replicated directories as a fence until the application has stopped.
  */
 public final class Leftovers {
-    private static final String MOUNT_TYPE = "fuse.safekit";
-
     private Leftovers() {}
 
     /**
@@ -44,7 +40,7 @@ public final class Leftovers {
         var problems = new ArrayList<String>();
         attempt(problems, "kill the running scripts", () -> LeftScript.killAll(home));
         for (Path directory : directories(config)) {
-            attempt(problems, "abort " + directory, () -> abort(directory));
+            attempt(problems, "abort " + directory, () -> FuseMount.abort(directory));
         }
         VirtualIp vip = config.vip();
         if (vip != null) {
@@ -73,7 +69,7 @@ public final class Leftovers {
                     problems,
                     "detach " + directory,
                     () -> {
-                        boolean _ = Detach.top(directory, MOUNT_TYPE);
+                        boolean _ = Detach.top(directory, FuseMount.TYPE);
                     });
             attempt(
                     problems,
@@ -111,13 +107,6 @@ public final class Leftovers {
                 .map(ReplicatedDirectory::directory)
                 .map(Path::of)
                 .toList();
-    }
-
-    private static void abort(Path directory) throws IOException {
-        Mount top = MountTable.read().top(directory);
-        if (top != null && top.type().equals(MOUNT_TYPE)) {
-            boolean _ = FuseConnections.abort(top.minor());
-        }
     }
 
     private interface Act {

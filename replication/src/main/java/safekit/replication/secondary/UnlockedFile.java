@@ -6,11 +6,12 @@ import java.util.List;
 import safekit.core.replication.Attributes;
 import safekit.core.replication.Moment;
 import safekit.core.replication.Operation.ExtendedAttribute;
+import safekit.replication.tree.LiftedFlags;
 import safekit.replication.tree.TreeAccess;
-import safekit.replication.tree.Unlocked;
 
 /** A file that is open for writing while its flags are lifted. */
-record UnlockedFile(TreeAccess.OpenFile below, Unlocked unlocked) implements TreeAccess.OpenFile {
+record UnlockedFile(TreeAccess.OpenFile below, LiftedFlags unlocked)
+        implements TreeAccess.OpenFile {
     @Override
     public TreeAccess.Node stat() throws IOException {
         return below.stat();

@@ -16,8 +16,8 @@ import safekit.core.replication.Operation;
 import safekit.linux.sys.Errno;
 import safekit.replication.tree.FileFailed;
 import safekit.replication.tree.ForwardingTree;
+import safekit.replication.tree.LiftedFlags;
 import safekit.replication.tree.TreeAccess;
-import safekit.replication.tree.Unlocked;
 
 /**
  * A tree in which files can be changed although somebody has forbidden it on this node ({@code
@@ -46,7 +46,7 @@ public final class UnlockedTree extends ForwardingTree {
     }
 
     /** A file whose flags are lifted until this is closed. */
-    private record Lifted(FileId file, Unlocked unlocked) {}
+    private record Lifted(FileId file, LiftedFlags unlocked) {}
 
     private void change(Act act, FileId file) throws IOException {
         change(act, List.of(file), List.of());
@@ -92,7 +92,7 @@ public final class UnlockedTree extends ForwardingTree {
         }
         var lifted = new ArrayList<Lifted>();
         for (FileId file : all) {
-            Unlocked unlocked = below.unlock(file);
+            LiftedFlags unlocked = below.unlock(file);
             if (unlocked.flags() == 0) {
                 unlocked.close();
             } else {
@@ -116,7 +116,7 @@ public final class UnlockedTree extends ForwardingTree {
             if (lifted.isEmpty()) {
                 throw refused;
             }
-            Unlocked unlocked = lifted.getFirst().unlocked;
+            LiftedFlags unlocked = lifted.getFirst().unlocked;
             try {
                 return new UnlockedFile(below.open(file, writing), unlocked);
             } catch (IOException failed) {

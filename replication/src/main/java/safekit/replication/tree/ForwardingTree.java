@@ -64,7 +64,7 @@ public abstract class ForwardingTree implements TreeAccess {
     }
 
     @Override
-    public Unlocked unlock(FileId file) throws IOException {
+    public LiftedFlags unlock(FileId file) throws IOException {
         return below.unlock(file);
     }
 

@@ -257,13 +257,13 @@ public final class HandleTree implements TreeAccess {
     }
 
     @Override
-    public Unlocked unlock(FileId file) throws IOException {
+    public LiftedFlags unlock(FileId file) throws IOException {
         int type = tree(file).by(lower(file), LowerFile::type);
         if (type != Modes.REGULAR && type != Modes.DIRECTORY) {
-            return Unlocked.NONE;
+            return LiftedFlags.NONE;
         }
         int descriptor = tree(file).open(lower(file), OpenFlags.READ_ONLY | OpenFlags.NO_FOLLOW);
-        return descriptor < 0 ? Unlocked.NONE : Unlocked.by(descriptor);
+        return descriptor < 0 ? LiftedFlags.NONE : LiftedFlags.by(descriptor);
     }
 
     @Override

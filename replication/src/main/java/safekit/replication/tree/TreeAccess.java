@@ -161,7 +161,7 @@ public interface TreeAccess {
     }
 
     /** Lets a file be changed although a flag of chattr(1) forbids it, until this is closed. */
-    Unlocked unlock(FileId file) throws IOException;
+    LiftedFlags unlock(FileId file) throws IOException;
 
     /** Opens a regular file. */
     OpenFile open(FileId file, boolean writing) throws IOException;

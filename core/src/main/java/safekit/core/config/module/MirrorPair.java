@@ -20,8 +20,8 @@ import safekit.core.config.module.network.Heartbeat;
  */
 public sealed interface MirrorPair {
     /** Both nodes in the order of the cluster. */
-    record Known(List<String> nodes) implements MirrorPair {
-        public Known {
+    record Nodes(List<String> nodes) implements MirrorPair {
+        public Nodes {
             nodes = List.copyOf(nodes);
         }
 
@@ -71,7 +71,7 @@ public sealed interface MirrorPair {
             return new Unknown(tooFew(module, known.lans()));
         }
         if (reached.size() == 2) {
-            return new Known(reached);
+            return new Nodes(reached);
         }
         return known.kept().isEmpty() ? asTold(known) : asKept(known);
     }
@@ -121,7 +121,7 @@ public sealed interface MirrorPair {
         if (!told.isEmpty() && !told.contains(known.own())) {
             return new Unknown(notOurs(known, told));
         }
-        return new Known(ordered(known, other));
+        return new Nodes(ordered(known, other));
     }
 
     private static MirrorPair asTold(Knowledge known) {
@@ -142,13 +142,13 @@ public sealed interface MirrorPair {
             }
         }
         if (partners.size() == 1) {
-            return new Known(ordered(known, partners.iterator().next()));
+            return new Nodes(ordered(known, partners.iterator().next()));
         }
         if (partners.isEmpty() && !foreign.isEmpty()) {
             return new Unknown(notOurs(known, foreign));
         }
         if (partners.isEmpty() && free.size() == 1) {
-            return new Known(ordered(known, free.getFirst()));
+            return new Nodes(ordered(known, free.getFirst()));
         }
         String module = known.module();
         if (partners.isEmpty() && free.isEmpty()) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.cluster.ClusterReader;
 import safekit.core.config.module.MirrorPair.Knowledge;
-import safekit.core.config.module.MirrorPair.Known;
+import safekit.core.config.module.MirrorPair.Nodes;
 import safekit.core.config.module.MirrorPair.Unknown;
 import safekit.core.config.module.network.Heart;
 
@@ -23,7 +23,7 @@ class MirrorPairTest {
     }
 
     private static MirrorPair known(String... nodes) {
-        return new Known(List.of(nodes));
+        return new Nodes(List.of(nodes));
     }
 
     @Test

@@ -5,18 +5,18 @@ package safekit.core.farm;
  * others. The values are in primitive arrays, because each node hears this from every other one
  * with each pulse. Not thread-safe; the copy in a {@link Pulse} does not change.
  */
-public final class Known {
+public final class NodeNews {
     private final long[] life;
     private final long[] installed;
     private long open;
     private long alive;
 
-    public Known(int nodes) {
+    public NodeNews(int nodes) {
         life = new long[nodes];
         installed = new long[nodes];
     }
 
-    private Known(Known other) {
+    private NodeNews(NodeNews other) {
         life = other.life.clone();
         installed = other.installed.clone();
         open = other.open;
@@ -24,8 +24,8 @@ public final class Known {
     }
 
     /** Another object with the same content. */
-    public Known copy() {
-        return new Known(this);
+    public NodeNews copy() {
+        return new NodeNews(this);
     }
 
     public int nodes() {
@@ -68,7 +68,7 @@ public final class Known {
     }
 
     /** Takes over what another node knows of this one, if it is newer. */
-    void learn(int node, Known other) {
+    void learn(int node, NodeNews other) {
         if (other.life[node] > life[node]) {
             set(node, other.life[node], other.installed[node], has(other.open, node));
         }

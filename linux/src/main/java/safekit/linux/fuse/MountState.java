@@ -9,7 +9,7 @@ import safekit.linux.sys.ResourceLimits;
 /**
  * What all workers of a mount share: the tree, the sink, and what is known and open. Thread-safe.
  */
-final class Served {
+final class MountState {
     /** The kernel's number of the root. */
     static final long ROOT = 1;
 
@@ -28,7 +28,7 @@ final class Served {
     final Locks locks = new Locks();
     final ReplyPool replies = new ReplyPool();
 
-    Served(LowerTree tree, ChangeSink sink, FuseOptions options) {
+    MountState(LowerTree tree, ChangeSink sink, FuseOptions options) {
         this.tree = tree;
         this.sink = sink;
         this.options = options;

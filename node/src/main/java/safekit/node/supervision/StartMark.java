@@ -11,9 +11,9 @@ import safekit.node.home.ModuleHome;
  * stopped it. With {@code boot="auto"} such a module starts with the machine. A shutdown of the
  * machine does not remove the file.
  */
-public record WasStarted(Path file) {
-    public static WasStarted of(ModuleHome module) {
-        return new WasStarted(module.userVar().resolve("started"));
+public record StartMark(Path file) {
+    public static StartMark of(ModuleHome module) {
+        return new StartMark(module.userVar().resolve("started"));
     }
 
     public boolean isSet() {

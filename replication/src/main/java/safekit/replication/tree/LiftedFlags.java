@@ -9,17 +9,17 @@ import safekit.linux.sys.Files;
  * @param flags that forbade changes, 0 = none
  * @param descriptor by which they are set again, also when the file has no name any more; -1 = none
  */
-public record Unlocked(int flags, int descriptor) implements AutoCloseable {
-    static final Unlocked NONE = new Unlocked(0, -1);
+public record LiftedFlags(int flags, int descriptor) implements AutoCloseable {
+    static final LiftedFlags NONE = new LiftedFlags(0, -1);
 
     /** Lifts the flags of an open file, which this closes. */
-    static Unlocked by(int descriptor) {
+    static LiftedFlags by(int descriptor) {
         int flags = FileFlags.lift(descriptor);
         if (flags == 0) {
             Files.close(descriptor);
             return NONE;
         }
-        return new Unlocked(flags, descriptor);
+        return new LiftedFlags(flags, descriptor);
     }
 
     @Override
