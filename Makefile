@@ -64,12 +64,15 @@ test-packages: check-packages
 	packaging/prepare try-packages
 	packaging/try-packages target/packages/*.deb
 
-# Builds the commit before too, and upgrades from it.
+# A second build must give the same bytes. Then it builds the commit BEFORE, and upgrades from it.
 try-packages: packages
+	cp target/packages/SHA256SUMS target/first-build
+	packaging/packages
+	cmp target/packages/SHA256SUMS target/first-build
 	packaging/prepare try-packages
 	rm -rf target/before
 	git clone -q . target/before
-	git -C target/before checkout -q HEAD~1
+	git -C target/before checkout -q $(or $(BEFORE),HEAD~1)
 	target/before/packaging/packages
 	packaging/try-packages target/before/target/packages/*.deb target/packages/*.deb
 

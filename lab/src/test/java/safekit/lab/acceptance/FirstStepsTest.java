@@ -69,8 +69,9 @@ class FirstStepsTest {
         here.put("10.1.0.127", lan.replaceFirst("200$", "201"));
         here.put("10.1.0.128", lan.replaceFirst("200$", "202"));
         here.put("/safekit-notes", node1.host().disk() + "/safekit-notes");
-        here.put("/srv/data", node1.host().disk() + "/srv/data");
+        here.put("/var/lib/postgresql", node1.replicated().toString());
         here.put("/opt/safekit", node1.safe().toString());
+        here.put("postgresql", "service1");
         here.put("nginx", "service1");
         here.put("vi ", "ls "); // The file is there; the delivered text is good enough.
         return here;
