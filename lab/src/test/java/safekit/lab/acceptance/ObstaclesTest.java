@@ -101,11 +101,29 @@ class ObstaclesTest extends OnTwoNodes {
         Outcome refused = node1.attempt("start");
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err()).contains("start_prim is not executable (chmod +x ");
-        Outcome waited = node1.attempt("waitstart");
-        assertThat(waited.exit()).isEqualTo(1);
-        assertThat(waited.err()).contains("start_prim is not executable");
         node1.sh("chmod +x " + SCRIPTS + "start_prim").orThrow();
         node1.order("config").start().becomes("ALONE Ready");
+    }
+
+    @Test
+    void waitstart_tells_why_a_start_has_failed() {
+        pair.firstAlone();
+        node1.stop().becomes("STOP NotReady");
+        node1.sh("cp -p " + SCRIPTS + "start_prim start_prim.kept").orThrow();
+        node1.script(
+                "start_prim",
+                """
+                #!/bin/sh
+                "$SAFE/safekit" stop -i start_prim
+                exit 1
+                """);
+        Outcome _ = node1.order("config").attempt("start");
+        Outcome waited = node1.attempt("waitstart");
+        node1.becomes("STOP NotReady");
+        node1.sh("cp -p start_prim.kept " + SCRIPTS + "start_prim").orThrow();
+        node1.order("config").start().becomes("ALONE Ready");
+        assertThat(waited.exit()).isEqualTo(1);
+        assertThat(waited.err()).contains("does not run: Action stop called by start_prim");
     }
 
     @Test
