@@ -191,7 +191,9 @@ public final class DeliveryVerbs {
         } else {
             takeBack(call, answer); // Nobody has confirmed it, and the next one may be refused.
         }
-        answer.line(Long.toString(Math.max(held.edition(), held.offered())));
+        if (call.has("giver")) { // An older version would show the number to its administrator.
+            answer.line(Long.toString(Math.max(held.edition(), held.offered())));
+        }
     }
 
     private static String taken(String module, Running other) {
