@@ -85,6 +85,12 @@ public final class DeliveryVerbs {
         /** Whether this node gets what it missed. That ends soon, so others wait for it. */
         private final boolean missed;
 
+        /** Whether a version gives it that neither names itself nor numbers editions. */
+        private final boolean older;
+
+        /** The id that the module has on the node that gives it. */
+        private volatile int moduleId = 1;
+
         private volatile long heardAt = System.nanoTime();
 
         Running(Invocation call) throws CommandFailed {
@@ -92,6 +98,7 @@ public final class DeliveryVerbs {
             author = call.author();
             giver = call.text("giver");
             missed = call.has("missed");
+            older = !call.has("giver");
         }
 
         boolean isSilentFor(long nanos) {
@@ -191,7 +198,7 @@ public final class DeliveryVerbs {
         } else {
             takeBack(call, answer); // Nobody has confirmed it, and the next one may be refused.
         }
-        if (call.has("giver")) { // An older version would show the number to its administrator.
+        if (!mine.older) { // That would show the number to its administrator.
             answer.line(Long.toString(Math.max(held.edition(), held.offered())));
         }
     }
@@ -298,7 +305,8 @@ public final class DeliveryVerbs {
     /** Tries the package that has come; without one, what administrators edit on this node. */
     private synchronized void check(Invocation call, Answer answer)
             throws IOException, CommandFailed {
-        Running _ = mine(call);
+        Running mine = mine(call);
+        mine.moduleId = call.number("id", 1);
         String name = call.module();
         ModuleHome module = home.module(name);
         Path archive = archive(name);
@@ -308,7 +316,7 @@ public final class DeliveryVerbs {
         }
         editions.begin(name, offer(call, comes && !modules.isInstalled(name)));
         if (comes) {
-            new Delivery(modules, module).put(archive, call.option("key"), call.number("id", 1));
+            new Delivery(modules, module).put(archive, call.option("key"), mine.moduleId);
             Files.delete(archive);
         }
         editions.fill(name, call.request().environment());
@@ -326,7 +334,7 @@ public final class DeliveryVerbs {
         Running mine = mine(call);
         try {
             delivery(call.module()).prepareWayBack();
-            install.configure(call, answer);
+            install.configure(call.with("id", Integer.toString(mine.moduleId)), answer);
         } finally {
             mine.heardAt = System.nanoTime();
         }
@@ -339,7 +347,7 @@ public final class DeliveryVerbs {
         running.remove(call.module(), mine);
     }
 
-    /** Goes back to what was active before the offer, and to the files that were edited before. */
+    /** Goes back to the configuration that was active before the offer, and to its files. */
     private synchronized void takeBack(Invocation call, Answer answer)
             throws IOException, CommandFailed {
         String name = call.module();
@@ -359,7 +367,7 @@ public final class DeliveryVerbs {
             delivery.putBack(offer.fresh());
         } else {
             delivery.putBack(false);
-            install.configure(call, answer);
+            install.configure(call.withVariables(editions.formerVariables(name)), answer);
         }
         editions.drop(name);
     }
@@ -394,8 +402,6 @@ public final class DeliveryVerbs {
         }
         if (call.text("keep").equals("on")) {
             keep(module);
-        } else if (call.text("keep").equals("here")) {
-            decide(module);
         } else {
             takeBack(call, answer);
         }
@@ -435,8 +441,11 @@ public final class DeliveryVerbs {
     /** Whether a delivery has begun here, and the node that gives it is still at work. */
     public boolean goesOn(String module) {
         Running begun = running.get(module);
-        return begun != null
-                && !begun.isSilentFor(elsewhere.isOff(begun.giver) ? GRACE_NANOS : PATIENCE_NANOS);
+        if (begun == null) {
+            return false;
+        }
+        boolean heard = !begun.older && !elsewhere.isOff(begun.giver);
+        return !begun.isSilentFor(heard ? PATIENCE_NANOS : GRACE_NANOS);
     }
 
     /** Whether an interrupted delivery waits for a node that is off. */

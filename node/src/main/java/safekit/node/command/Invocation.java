@@ -36,6 +36,21 @@ record Invocation(String verb, Map<String, String> options, Request request, Str
         return new Invocation(arguments.getFirst(), options, request, peer);
     }
 
+    /** The same call with one more option. */
+    Invocation with(String name, String value) {
+        var all = new TreeMap<>(options);
+        all.put(name, value);
+        return new Invocation(verb, all, request, peer);
+    }
+
+    /** The same call with these variables in the environment of its caller. */
+    Invocation withVariables(Map<String, String> variables) {
+        var all = new TreeMap<>(request.environment());
+        all.putAll(variables);
+        var changed = new Request(request.user(), request.directory(), all, request.arguments());
+        return new Invocation(verb, options, changed, peer);
+    }
+
     @Nullable String option(String name) {
         return options.get(name);
     }

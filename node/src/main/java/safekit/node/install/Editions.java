@@ -168,9 +168,14 @@ public final class Editions {
         }
     }
 
-    /** The variables that came with the offer. */
-    public UsedVariables offeredVariables(String module) throws IOException {
-        return variables(module, number(read(module, OFFER)));
+    /**
+     * The variables for the configuration before the offer: those of the edition, and where that is
+     * not known, those that came with the offer.
+     */
+    public Map<String, String> formerVariables(String module) throws IOException {
+        var all = new HashMap<>(variables(module, number(read(module, OFFER))).values());
+        all.putAll(variables(module, number(read(module, EDITION))).values());
+        return all;
     }
 
     private UsedVariables variables(String module, long number) throws IOException {

@@ -23,7 +23,6 @@ import safekit.replication.DirectoryMark;
  * process of the module may run, and nobody else may have its tuple open.
  */
 public final class FreedDirectories {
-
     private FreedDirectories() {}
 
     /** The replicated directories of a configuration. There are none when it is null. */

@@ -108,11 +108,6 @@ final class DeliverySteps {
         }
     }
 
-    /** Makes the package that was checked there the active configuration. */
-    boolean apply(To to, Delivery.Content content) {
-        return tell(to, "delivery apply", Map.of("id", Integer.toString(content.id())));
-    }
-
     /** Brings the former configuration back there. The command log says so. */
     boolean undo(To to) {
         String text = ClusterJoin.options(command).getOrDefault("text", "-E");

@@ -163,8 +163,7 @@ public final class MissedConfigurations {
             Editions.Offer offer = editions.offer(module);
             if (offer != null && deliveries.isOrphan(module, offer)) {
                 boolean first = offer.before().isEmpty() && editions.isApplied(module, offer);
-                boolean unnumbered = offer.number() == 0; // An older version tells no outcome.
-                settle(module, seen, unnumbered ? "keep=here" : first ? "keep=on" : "keep=off");
+                settle(module, seen, first ? "keep=on" : "keep=off");
             }
         } catch (IOException | CommandFailed e) {
             tell(module, String.valueOf(e.getMessage()));
@@ -304,8 +303,8 @@ public final class MissedConfigurations {
         try (NodeSession session = NodeSession.here(here, USER)) {
             String text = "text=-E %s, which was interrupted".formatted(module);
             var request =
-                    request(
-                            editions.offeredVariables(module),
+                    Request.of(
+                            USER,
                             "delivery settle",
                             "module=" + module,
                             "stage=" + seen,
@@ -316,10 +315,6 @@ public final class MissedConfigurations {
                 throw new CommandFailed("the interrupted -E does not end: " + said);
             }
         }
-    }
-
-    private static Request request(UsedVariables variables, String... words) {
-        return new Request(USER, "/", variables.values(), List.of(words));
     }
 
     private void fetch(String module, String from, NodeSession.Opener sessions)
@@ -345,7 +340,8 @@ public final class MissedConfigurations {
                 from);
         var said = new Said();
         String text = "text=-E %s, missed, from %s".formatted(module, from);
-        var steps = new DeliverySteps(request(missed.variables(), "-E", text), module, said);
+        var request = new Request(USER, "/", missed.variables().values(), List.of("-E", text));
+        var steps = new DeliverySteps(request, module, said);
         try (NodeSession session = NodeSession.here(here, USER)) {
             var to = new DeliverySteps.To(self, session);
             if (steps.begin(to, Map.of("giver", from, "missed", "on")) < 0) {
@@ -361,7 +357,7 @@ public final class MissedConfigurations {
                                             from,
                                             missed.nodes(),
                                             missed.content()))
-                            && steps.apply(to, missed.content());
+                            && steps.tell(to, "delivery apply", Map.of());
             boolean ended = done ? steps.tell(to, "delivery end", Map.of()) : steps.undo(to);
             if (!done || !ended) {
                 refusedAt.put(module, System.nanoTime());

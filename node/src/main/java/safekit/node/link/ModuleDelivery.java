@@ -174,7 +174,7 @@ public final class ModuleDelivery {
                             && commands.tell(
                                     to, gets ? "delivery check" : "delivery hold", options);
                 }
-                case APPLY -> !gets || commands.apply(to, content);
+                case APPLY -> !gets || commands.tell(to, "delivery apply", Map.of());
                 case END -> commands.tell(to, "delivery end", Map.of());
                 case UNDO -> !begun.contains(node) || commands.undo(to);
             };

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -43,13 +44,16 @@ class DeliveryTest {
         node.close();
     }
 
+    /** Of the administrator on the other node. */
+    private Map<String, String> environment = Map.of();
+
     private TestNode.Result give(String verb, String... options) throws IOException {
         var words = new String[options.length + 3];
         words[0] = "delivery " + verb;
         words[1] = MODULE;
         words[2] = DELIVERY;
         System.arraycopy(options, 0, words, 3, options.length);
-        return node.run(words);
+        return node.runAs(environment, words);
     }
 
     private static String zip(String file, String text) throws IOException {
@@ -173,6 +177,23 @@ class DeliveryTest {
         assertThat(active()).isEqualTo(edited()).isEqualTo(before);
     }
 
+    @Test
+    void the_former_comes_back_with_the_variables_that_it_had() throws IOException {
+        String text = edited();
+        environment = Map.of("SILENCE", "7000");
+        interrupted(text.replace("3000", "%SILENCE%"));
+        TestNode.ok(give("end"));
+        String before = Files.readString(mirror.safeconf());
+        environment = Map.of();
+        TestNode.ok(give("begin", GIVER));
+        TestNode.ok(give("part", "first=on", zip("conf/userconfig.xml", text)));
+        TestNode.ok(give("check", "edition=6", GIVER));
+        TestNode.ok(give("apply"));
+        assertThat(Files.readString(mirror.safeconf())).isNotEqualTo(before);
+        TestNode.ok(give("undo"));
+        assertThat(Files.readString(mirror.safeconf())).isEqualTo(before);
+    }
+
     /** Begins a delivery with the files of this directory. */
     private void bring(Path files) throws IOException {
         Path archive = directory.resolve("sent.safe");
@@ -190,7 +211,7 @@ class DeliveryTest {
         TestNode.ok(give("begin", GIVER));
         TestNode.ok(give("part", "first=on", zip("conf/userconfig.xml", text)));
         TestNode.ok(give("check", "edition=5", "id=1", GIVER));
-        TestNode.ok(give("apply", "id=1"));
+        TestNode.ok(give("apply"));
         TestNode.ok(give("end"));
         assertThat(node.run("module listid").out()).isEqualTo("early 2\nmirror 1\n");
     }
