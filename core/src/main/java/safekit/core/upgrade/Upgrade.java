@@ -165,7 +165,7 @@ public final class Upgrade {
                 }
                 if (!node.isBehind() && each.condition().end() == Condition.End.BY_ITSELF) {
                     found.add(
-                            "%1$s has the newer version, and %2$s has ended there by itself, so no other node gets that version. The reason: safekit -H %1$s why -m %2$s. Start it again, or confirm that it shall not run: safekit -H %1$s stop -m %2$s"
+                            "%1$s: %2$s has ended by itself, so no node restarts after this one. The reason: safekit -H %1$s why -m %2$s. Start it again, or confirm that it shall not run: safekit -H %1$s stop -m %2$s"
                                     .formatted(node.node(), each.name()));
                 }
             }
