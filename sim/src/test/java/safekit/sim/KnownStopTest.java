@@ -2,6 +2,7 @@ package safekit.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import safekit.core.mirror.Command;
@@ -49,8 +50,15 @@ class KnownStopTest {
     /** Both nodes stop at once: the primary does not know yet that its secondary goes. */
     @Test
     void a_swap_that_the_stop_of_the_secondary_overtook_is_not_carried_out_later() {
+        assertThat(swapsLate(List.of())).isEmpty();
+        assertThat(swapsLate(List.of(SafetyRule.SWAP_ENDS_WITH_SESSION))).isNotEmpty();
+    }
+
+    /** The timings with which it is, or with which an invariant breaks. */
+    private static List<Integer> swapsLate(List<SafetyRule> removed) {
+        var timings = new ArrayList<Integer>();
         for (int timing = 0; timing < 40; timing++) {
-            var play = new Scenario(timing, List.of());
+            var play = new Scenario(timing, removed);
             Host prim = play.prim();
             play.second().command(Command.stop);
             play.pass(play.pulses(timing % 4) / 2);
@@ -64,9 +72,11 @@ class KnownStopTest {
             play.start(play.second(), Command.start);
             play.until(() -> prim.phase() == Phase.PRIMARY && prim.ready());
             play.pass(play.timeouts(3));
-            assertThat(swaps(play)).as("timing " + timing).isEqualTo(before);
-            assertThat(play.end()).as("timing " + timing).isEmpty();
+            if (swaps(play) != before || !play.end().isEmpty()) {
+                timings.add(timing);
+            }
         }
+        return timings;
     }
 
     private static int swaps(Scenario play) {

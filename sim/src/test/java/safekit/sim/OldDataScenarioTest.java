@@ -2,6 +2,7 @@ package safekit.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -133,9 +134,16 @@ class OldDataScenarioTest {
     /** The second node took over when the two lost each other; then they hear each other again. */
     @Test
     void the_former_primary_stays_after_a_split_brain() {
+        assertThat(primaryGivesWay(List.of())).isEmpty();
+        assertThat(primaryGivesWay(List.of(SafetyRule.FORMER_PRIMARY_STAYS))).isNotEmpty();
+    }
+
+    /** The timings with which it does. */
+    private static List<Integer> primaryGivesWay(List<SafetyRule> removed) {
+        var timings = new ArrayList<Integer>();
         int split = 0;
         for (int timing = 0; timing < TIMINGS; timing++) {
-            var play = new Scenario(timing, List.of());
+            var play = new Scenario(timing, removed);
             play.cutFrom(play.prim(), true);
             play.cutFrom(play.second(), true);
             play.until(() -> alone(play.prim()) && alone(play.second()));
@@ -146,10 +154,14 @@ class OldDataScenarioTest {
             play.cutFrom(play.prim(), false);
             play.cutFrom(play.second(), false);
             play.until(() -> !alone(play.prim()) || !alone(play.second()));
-            assertThat(alone(play.prim())).as("timing " + timing).isTrue();
-            assertThat(play.end()).as("timing " + timing).isEmpty();
+            if (alone(play.prim())) {
+                assertThat(play.end()).as("timing " + timing).isEmpty();
+            } else {
+                timings.add(timing);
+            }
         }
         assertThat(split).isGreaterThan(TIMINGS / 2);
+        return timings;
     }
 
     private static boolean alone(Host host) {
@@ -170,15 +182,22 @@ class OldDataScenarioTest {
     @Test
     void prim_is_refused_where_the_other_node_is_ahead() {
         for (int timing = 0; timing < TIMINGS / 4; timing++) {
-            var play = new Scenario(timing, List.of());
-            stopOneAfterTheOther(play);
-            configured(play);
-            play.second().disk.anchors = List.of();
-            play.start(play.second(), Command.prim);
-            play.until(() -> play.second().phase() == Phase.STOPPED);
+            Scenario play = primOnOldData(timing, List.of());
             assertThat(play.second().phase()).as("timing " + timing).isEqualTo(Phase.STOPPED);
             assertThat(play.traced()).doesNotContain("N" + play.second().index + " SERVES");
         }
+        Scenario without = primOnOldData(0, List.of(SafetyRule.PRIM_NEEDS_NEWEST_DATA));
+        assertThat(alone(without.second())).isTrue();
+    }
+
+    private static Scenario primOnOldData(int timing, List<SafetyRule> removed) {
+        var play = new Scenario(timing, removed);
+        stopOneAfterTheOther(play);
+        configured(play);
+        play.second().disk.anchors = List.of();
+        play.start(play.second(), Command.prim);
+        play.until(() -> play.second().phase() == Phase.STOPPED || alone(play.second()));
+        return play;
     }
 
     private static void stopOneAfterTheOther(Scenario play) {

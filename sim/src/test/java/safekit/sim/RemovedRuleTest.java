@@ -15,7 +15,8 @@ class RemovedRuleTest {
      * {@link DirectedScenarioTest} covers the rules about pauses, and {@link OtherKeyScenarioTest}
      * those about refused messages, because random search hardly finds the order that they need.
      * Without the rules in {@link FlowScenarioTest} and {@link KnownStopTest} no data is lost, but
-     * the application or a copy waits.
+     * the application or a copy waits. {@link OldDataScenarioTest} covers the two rules that choose
+     * between two versions of the data.
      */
     @ParameterizedTest
     @EnumSource(
@@ -26,6 +27,9 @@ class RemovedRuleTest {
                 "PAUSED_PRIMARY_ASKS",
                 "REFUSED_IS_NO_SILENCE",
                 "REFUSED_SECONDARY_VOID",
+                "PRIM_NEEDS_NEWEST_DATA",
+                "FORMER_PRIMARY_STAYS",
+                "SWAP_ENDS_WITH_SESSION",
                 "CUT_OFF_PRIMARY_DROPS",
                 "CUT_OFF_SECONDARY_LEAVES",
                 "STOPPED_PRIMARY_IS_REPLACED",

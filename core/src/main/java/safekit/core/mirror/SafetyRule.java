@@ -1,7 +1,7 @@
 package safekit.core.mirror;
 
 /**
- * The rules that protect the data, by name; the last four keep the application from waiting.
+ * The rules that protect the data, by name; the last five keep the application from waiting.
  * docs/generations.md explains them. The product always obeys all of them. The simulator removes
  * one at a time to prove that it notices the loss.
  */
@@ -46,6 +46,12 @@ public enum SafetyRule {
     STEPS_ARE_REMEMBERED,
     /** A receiver saves what it alone has acknowledged before a copy overwrites it. */
     OWN_CHANGES_ARE_SAVED,
+    /** {@code prim} is refused on a node whose peer has newer data. */
+    PRIM_NEEDS_NEWEST_DATA,
+    /** A secondary that takes over does not count as the former primary after a split brain. */
+    FORMER_PRIMARY_STAYS,
+    /** A swap that was ordered is forgotten when its secondary goes. */
+    SWAP_ENDS_WITH_SESSION,
     /** A primary that hears nothing on the replication network alone drops its secondary. */
     CUT_OFF_PRIMARY_DROPS,
     /** A secondary that hears nothing on the replication network alone leaves its role. */

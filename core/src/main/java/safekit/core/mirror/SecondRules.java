@@ -130,6 +130,9 @@ final class SecondRules {
         }
         s.role = ModuleState.ALONE;
         Tuple taken = s.tuple.takenOver(move.fresh());
+        if (!s.settings.obeys(SafetyRule.FORMER_PRIMARY_STAYS)) {
+            taken = taken.asLastPrimary();
+        }
         // Without replicated data only the last role says where the application was.
         ServeRules.serveAlone(
                 move, s.settings.replicated() ? taken : taken.asLastPrimary(), "took over");

@@ -82,7 +82,9 @@ final class ServeRules {
             move.add(new Effect.CloseStream());
         }
         s.streamUp = false;
-        s.swapWanted = false; // The swap was ordered for this secondary only.
+        if (s.settings.obeys(SafetyRule.SWAP_ENDS_WITH_SESSION)) {
+            s.swapWanted = false; // The swap was ordered for this secondary only.
+        }
         s.session = 0;
         s.grant = false;
         s.accepted = false;

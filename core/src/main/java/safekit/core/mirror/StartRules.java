@@ -264,7 +264,7 @@ final class StartRules {
             refusePrim(move, "prim was given on both nodes: the first node goes on");
         } else if (!force && !s.tuple.consistent()) {
             refuseInconsistent(move);
-        } else if (!force && ahead) {
+        } else if (!force && ahead && s.settings.obeys(SafetyRule.PRIM_NEEDS_NEWEST_DATA)) {
             refusePrim(
                     move,
                     "the peer holds newer data ("
