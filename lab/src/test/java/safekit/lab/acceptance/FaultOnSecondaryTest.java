@@ -36,7 +36,8 @@ class FaultOnSecondaryTest extends FaultMatrix {
                         "full_disk",
                         (_, it) -> {
                             it.host().fillDisk();
-                            node1.sh("head -c 200K /dev/urandom >replicated/large").orThrow();
+                            // More than the node frees when it deletes files of its own.
+                            node1.sh("head -c 32M /dev/urandom >replicated/large").orThrow();
                         },
                         FaultOnSecondaryTest::triesAgain,
                         (_, it) -> it.host().freeDisk(),
