@@ -29,7 +29,7 @@ help:
 	@echo "make bench    figures and their baselines: AREA=failover, farm, footprint, replication, resync, sim; QUICK=1"
 	@echo "make soak     what CI runs small at its full size, hours: SEEDS=200000 DAYS=500 ROUNDS=100 OPERATIONS=1000000"
 	@echo "make days     days of a random administrator, a part of soak: DAYS=500 from SEED=1 on PAIRS=10"
-	@echo "make sim      simulation: SEEDS=100000, or SEED=7 to replay one with its trace"
+	@echo "make sim      simulation: SEEDS=100000, or SEED=7 to replay one with its trace, STEPS=3,8 of it"
 
 test: prepare-test unit lab
 
@@ -129,7 +129,7 @@ classes:
 	$(MVN) compile -pl sim -am
 
 sim: classes
-	$(SIM) $(if $(SEED),--seed $(SEED),--seeds $(or $(SEEDS),10000))
+	$(SIM) $(if $(SEED),--seed $(SEED) $(STEPS:%=--steps %),--seeds $(or $(SEEDS),10000))
 
 clean:
 	$(MVN) clean

@@ -5,6 +5,7 @@ import safekit.core.mirror.Beat;
 import safekit.core.mirror.Control;
 import safekit.core.mirror.Effect;
 import safekit.core.mirror.Event;
+import safekit.core.mirror.Task;
 import safekit.sim.network.Frame;
 
 /** Executes the effects of a module's decisions on its simulated host, one after the other. */
@@ -55,7 +56,7 @@ final class Edge {
             case Effect.TestWitness(long token) -> witness(token);
             case Effect.Run run -> run(run);
             case Effect.KillScript _ -> host.application().killed();
-            case Effect.AnnounceAddresses _ -> {}
+            case Effect.AnnounceAddresses _ -> world.announcer = host.index;
             case Effect.DropAddressesNow _ -> host.application().dropAddresses();
             case Effect.Exit(boolean forced) -> host.exit(forced);
             case Effect.WriteAnchor(long anchor, long previous) ->
@@ -75,6 +76,9 @@ final class Edge {
                     if (host.life() == mine) {
                         host.application().ends(run.step());
                         boolean success = host.application().succeeds(run.step(), host.draw());
+                        if (success && run.step() instanceof Task.TakeAddresses) {
+                            world.announcer = host.index;
+                        }
                         host.raise(
                                 now -> new Event.TaskEnded(now, run.task(), success, "simulated"));
                     }

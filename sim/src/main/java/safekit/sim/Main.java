@@ -4,12 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import safekit.core.mirror.SafetyRule;
 
 /**
  * The command of {@code make sim}. Options: {@code --seeds N}, {@code --from S}, {@code --seed S}
- * (one seed with its trace), {@code --without RULE}, {@code --without-data} (a module that
- * replicates nothing), {@code --first} (stop at the first violation), {@code --hash}.
+ * (one seed with its trace), {@code --steps 3,8} (only these of it), {@code --without RULE}, {@code
+ * --without-data} (a module that replicates nothing), {@code --first} (stop at the first
+ * violation), {@code --hash}.
  */
 public final class Main {
     private Main() {}
@@ -22,6 +25,7 @@ public final class Main {
         boolean first = false;
         boolean hash = false;
         boolean data = true;
+        String steps = "";
         List<SafetyRule> removed = new ArrayList<>();
         for (int i = 0; i < arguments.length; i++) {
             switch (arguments[i]) {
@@ -31,6 +35,7 @@ public final class Main {
                     from = Long.parseLong(arguments[++i]);
                     one = true;
                 }
+                case "--steps" -> steps = arguments[++i];
                 case "--without" -> removed.add(SafetyRule.valueOf(arguments[++i]));
                 case "--without-data" -> data = false;
                 case "--first" -> first = true;
@@ -42,11 +47,15 @@ public final class Main {
             }
         }
         var options = new SimulationOptions(one, removed, List.of(), data);
-        System.exit(one ? replay(from, options, hash) : many(from, seeds, options, first));
+        System.exit(one ? replay(from, steps, options, hash) : many(from, seeds, options, first));
     }
 
-    private static int replay(long seed, SimulationOptions options, boolean hash) {
-        var result = Simulation.run(seed, options);
+    private static int replay(long seed, String steps, SimulationOptions options, boolean hash) {
+        List<Integer> chosen =
+                steps.isEmpty()
+                        ? Simulation.steps(seed)
+                        : Stream.of(steps.split(",", -1)).map(Integer::valueOf).toList();
+        var result = Simulation.run(seed, options, chosen);
         System.out.print(hash ? "" : result.trace());
         System.out.println("seed " + seed + " trace hash " + result.trace().hashCode());
         System.out.println(result.violation().isEmpty() ? "held" : result.violation());
@@ -66,10 +75,8 @@ public final class Main {
             acknowledged += result.acknowledged();
             diverged += result.diverged() ? 1 : 0;
             if (!result.violation().isEmpty()) {
-                String kind = result.violation().replaceAll("[0-9a-f]{4}|\\d+", "#");
-                kind = kind.substring(0, Math.min(90, kind.length()));
-                kinds.merge(kind, 1, Integer::sum);
-                examples.putIfAbsent(kind, seed);
+                kinds.merge(result.kind(), 1, Integer::sum);
+                examples.putIfAbsent(result.kind(), seed);
                 if (first) {
                     break;
                 }
@@ -80,12 +87,18 @@ public final class Main {
                 "%d seeds, %d acknowledged writes, %d ended diverged (allowed), %.1f s,"
                         + " %.0f seeds per second and core%n",
                 done, acknowledged, diverged, seconds, done / coreSeconds());
-        kinds.forEach(
-                (kind, count) ->
+        examples.forEach(
+                (kind, seed) ->
                         System.out.printf(
-                                "%d x %s (replay: make sim SEED=%d)%n",
-                                count, kind, examples.get(kind)));
+                                "%d x %s (replay: make sim SEED=%d STEPS=%s)%n",
+                                kinds.get(kind), kind, seed, fewestSteps(seed, options)));
         return kinds.isEmpty() ? 0 : 1;
+    }
+
+    private static String fewestSteps(long seed, SimulationOptions options) {
+        return FewestSteps.of(seed, options).stream()
+                .map(String::valueOf)
+                .collect(Collectors.joining(","));
     }
 
     /**

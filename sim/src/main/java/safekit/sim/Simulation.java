@@ -1,7 +1,9 @@
 package safekit.sim;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.generation.Meeting;
 import safekit.core.generation.Standing;
@@ -22,7 +24,6 @@ public final class Simulation {
     private final World world;
     private final Schedule schedule;
     private final Draw draw;
-    private final int events;
     private final Administrator administrator;
     private final Draw whim;
     private final List<Checkers> checkers;
@@ -35,24 +36,31 @@ public final class Simulation {
     private final Operator operator;
     private final boolean operated;
 
+    /** The sources from which a step draws what it does. */
+    private final List<Draw> choices = new ArrayList<>();
+
     private Simulation(long seed, SimulationOptions options) {
         draw = new Draw(seed);
         world = new World(draw, options);
-        schedule = new Schedule(world, draw.fork());
-        whim = new Draw(seed ^ 0x5DEECE66DL);
+        schedule = new Schedule(world, choice());
+        whim = choice();
         administrator = new Administrator(world, whim);
-        photographer = new Draw(seed ^ 0x2545F4914FL);
+        photographer = choice();
         snapshots = new Snapshots(world, photographer);
-        events = 8 + (int) Math.floorMod(seed, 73L);
-        Draw faults = new Draw(seed ^ 0xC4EC4E25L);
+        Draw faults = choice();
         boolean checked = world.administered || !world.replicated;
-        keys = new Keys(world, new Draw(seed ^ 0x6B657973L));
+        keys = new Keys(world, choice());
         rekeyed = seed % 3 == 0;
         checkers = checked && faults.flip() ? Checkers.pair(world, faults) : List.of();
-        luck = new Draw(seed ^ 0x0B57AC1EL);
+        luck = choice();
         hindered = checked && luck.flip();
         operated = checked && seed % 2 != 0;
-        operator = new Operator(world, new Draw(seed ^ 0x0DDB1A5E5L));
+        operator = new Operator(world, choice());
+    }
+
+    private Draw choice() {
+        choices.add(draw.fork());
+        return choices.getLast();
     }
 
     /** Goes on with the world of a scenario. */
@@ -62,7 +70,6 @@ public final class Simulation {
         schedule = new Schedule(world, draw.fork());
         whim = new Draw(1);
         administrator = new Administrator(world, whim);
-        events = 0;
         keys = new Keys(world, new Draw(1));
         rekeyed = false;
         photographer = new Draw(1);
@@ -90,12 +97,28 @@ public final class Simulation {
             String trace,
             int acknowledged,
             int served,
-            boolean diverged) {}
+            boolean diverged) {
+        /** The violation without its numbers, so that two of one kind are equal. */
+        String kind() {
+            String kind = violation.replaceAll("[0-9a-f]{4}|\\d+", "#");
+            return kind.substring(0, Math.min(90, kind.length()));
+        }
+    }
 
     /** Plays a seed. The same seed and options always give the same result. */
     public static Result run(long seed, SimulationOptions options) {
+        return run(seed, options, steps(seed));
+    }
+
+    /** The numbers of all steps of a seed. A step is a fault, a write or a command, and a pause. */
+    static List<Integer> steps(long seed) {
+        return IntStream.rangeClosed(1, 8 + (int) Math.floorMod(seed, 73L)).boxed().toList();
+    }
+
+    /** Plays only these steps of a seed. Each draws the same numbers as among all the others. */
+    static Result run(long seed, SimulationOptions options, List<Integer> steps) {
         var simulation = new Simulation(seed, options);
-        boolean diverged = simulation.play();
+        boolean diverged = simulation.play(steps);
         World world = simulation.world;
         String violation = world.oracle.violation();
         return new Result(
@@ -107,9 +130,14 @@ public final class Simulation {
                 diverged);
     }
 
-    private boolean play() {
+    private boolean play(List<Integer> steps) {
         begin();
-        for (int i = 0; i < events && fine(); i++) {
+        long origin = draw.any();
+        for (int i = 0; i < steps.size() && fine(); i++) {
+            int step = steps.get(i);
+            world.trace(() -> "--- step " + step);
+            var seeds = new Draw(origin + step);
+            choices.forEach(choice -> choice.restart(seeds.any()));
             schedule.event();
             if (world.administered && whim.oneIn(8)) {
                 administrator.acts();
@@ -128,6 +156,9 @@ public final class Simulation {
                 keys.something();
             }
             pass(schedule.gap());
+            if (paired()) {
+                clientsFindPrimary();
+            }
         }
         if (!fine()) {
             return false;
@@ -191,6 +222,7 @@ public final class Simulation {
             if (fine() && paired() && writesAreAnswered()) {
                 world.oracle.atEnd();
                 sameTrees();
+                clientsFindPrimary();
                 return false;
             }
         }
@@ -250,6 +282,12 @@ public final class Simulation {
                             + Arrays.toString(a.disk.memory)
                             + " "
                             + Arrays.toString(b.disk.memory));
+        }
+    }
+
+    private void clientsFindPrimary() {
+        if (world.hosts[world.announcer].phase() != Phase.PRIMARY) {
+            world.oracle.broken("D7 clients still send to node " + world.announcer);
         }
     }
 

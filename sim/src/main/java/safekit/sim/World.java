@@ -60,6 +60,9 @@ final class World {
     /** Whether hosts go back to snapshots of their disks. */
     final boolean photographed;
 
+    /** The host that has announced the virtual addresses last: clients send to it. */
+    int announcer = -1;
+
     /** Whether the faults are over. Then only the simulation itself writes. */
     boolean healed;
 

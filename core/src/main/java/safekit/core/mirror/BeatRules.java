@@ -39,7 +39,7 @@ final class BeatRules {
         RefusedRules.understood(s);
         Display.peer(move);
         if (!beat.serving()) {
-            ServeRules.splitOver(move);
+            ServeRules.peerDoesNotServe(move);
         }
         if (beat.standIn()) {
             standIn(move, beat);

@@ -118,6 +118,9 @@ public final class MirrorState implements Cloneable {
     DisplayState peerShown = DisplayState.PEER_UNKNOWN;
     boolean splitSeen;
 
+    /** Whether the peer was silent while this node served, so that it may have served too. */
+    boolean servedUnheard;
+
     // The session with the peer.
     long session;
     long peerIncarnation;

@@ -122,7 +122,7 @@ final class SendRules {
     static void turn(Move move) {
         MirrorState s = move.s;
         if (Silence.isFull(move)) {
-            ServeRules.splitOver(move);
+            ServeRules.peerIsSilent(move);
         }
         if (s.reintegration == MirrorState.Reintegration.NONE) {
             return;

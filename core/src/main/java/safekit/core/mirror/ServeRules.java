@@ -371,16 +371,33 @@ final class ServeRules {
     }
 
     /**
-     * The other node does not serve any more. Clients and routers may still send to it, so this
-     * node announces the addresses again.
+     * The peer says that it does not serve. If it did, seen or unheard, clients and routers may
+     * still send to it, so this node announces the addresses again.
      */
-    static void splitOver(Move move) {
+    static void peerDoesNotServe(Move move) {
         MirrorState s = move.s;
-        if (s.splitSeen && s.addressed) {
-            move.because("the other node gave the addresses up: announces them again");
-            move.add(new Effect.AnnounceAddresses());
+        if (s.splitSeen || s.servedUnheard) {
+            announceAgain(move);
         }
         s.splitSeen = false;
+        s.servedUnheard = false;
+    }
+
+    /** The peer of a node that serves is silent: a split brain that was seen counts as over. */
+    static void peerIsSilent(Move move) {
+        MirrorState s = move.s;
+        if (s.splitSeen) {
+            announceAgain(move);
+        }
+        s.splitSeen = false;
+        s.servedUnheard = true;
+    }
+
+    private static void announceAgain(Move move) {
+        if (move.s.addressed && move.s.settings.obeys(SafetyRule.ADDRESSES_ANNOUNCED_AGAIN)) {
+            move.because("the other node may have had the addresses: announces them again");
+            move.add(new Effect.AnnounceAddresses());
+        }
     }
 
     /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.host.Cut;
+import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** All networks between the nodes are cut at once, and come back. */
@@ -16,6 +17,7 @@ class SplitBrainTest extends OnTwoNodes {
     @Test
     void both_serve_while_cut_and_the_former_secondary_gives_way_afterwards() {
         pair.paired();
+        assertThat(pair.lab().client().pings(pair.virtualAddress())).isTrue();
         try (var watch = pair.watch()) {
             pair.lab().cut(Cut.between("node1", "node2"));
             for (var node : pair.nodes()) {
@@ -29,6 +31,7 @@ class SplitBrainTest extends OnTwoNodes {
                     PROGRESS,
                     () -> watch.mostServersAtOnce() == 2);
         }
+        clientSendsTo(node2);
         node1.sh("echo kept > replicated/of1").orThrow();
         node2.sh("echo lost > replicated/of2").orThrow();
 
@@ -39,7 +42,29 @@ class SplitBrainTest extends OnTwoNodes {
         node2.becomes("SECOND Ready");
         node1.becomes("PRIM Ready").neverLogged("Script stop_prim<any>");
         assertThat(node2.sh("ls replicated").out()).contains("of1").doesNotContain("of2");
+        clientSendsTo(node1);
         pair.becomesEqual();
+    }
+
+    @Test
+    void clients_come_back_from_a_node_that_served_and_stopped_unheard() {
+        pair.paired();
+        assertThat(pair.lab().client().pings(pair.virtualAddress())).isTrue();
+        pair.lab().cut(Cut.between("node1", "node2"));
+        pair.nodes().forEach(node -> node.becomes("ALONE Ready"));
+        clientSendsTo(node2);
+        node2.stop().becomes("STOP NotReady");
+        pair.lab().heal();
+        clientSendsTo(node1);
+    }
+
+    /** The client sends nothing meanwhile, so only an announcement changes what it knows. */
+    private void clientSendsTo(Node node) {
+        String card = node.host().hardwareAddress(pair.lab().lans().getFirst());
+        Await.until(
+                "the client knows the virtual address at " + node.name(),
+                PROGRESS,
+                () -> pair.lab().client().neighbour(pair.virtualAddress()).equals(card));
     }
 
     @Test

@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
  * seed.
  */
 public final class Draw {
-    private final SplittableRandom random;
+    private SplittableRandom random;
 
     public Draw(long seed) {
         random = new SplittableRandom(seed);
@@ -19,6 +19,11 @@ public final class Draw {
 
     public Draw fork() {
         return new Draw(random.split());
+    }
+
+    /** From now on the numbers follow from this seed, whatever was drawn before. */
+    public void restart(long seed) {
+        random = new SplittableRandom(seed);
     }
 
     public int below(int bound) {
