@@ -51,11 +51,28 @@ public final class Loopback {
         return findings.inReadingOrder();
     }
 
-    /** Says where the name gets its loopback address from. */
-    public static String sentence(String host) throws IOException {
-        return sentence(host, HOSTS);
+    /**
+     * Fails when this node's name leads to the loopback address now, and the other nodes of the lan
+     * are elsewhere. /etc/hosts may have changed since the cluster was checked.
+     */
+    public static void refuse(Lan lan, String ownName) throws IOException {
+        Node own = lan.node(ownName);
+        if (own == null || !isLoopback(own.ownAddress())) {
+            return;
+        }
+        for (Node other : lan.nodes()) {
+            if (!other.name().equals(ownName) && !isLoopback(other.address())) {
+                throw new IOException(
+                        "%s cannot be reached by %s: %s"
+                                .formatted(
+                                        ownName,
+                                        other.name(),
+                                        sentence(own.ownAddress().host(), HOSTS)));
+            }
+        }
     }
 
+    /** Says where the name gets its loopback address from. */
     private static String sentence(String host, Path hosts) throws IOException {
         String what = host + " is an address of this machine's loopback";
         if (!Files.isReadable(hosts)) {

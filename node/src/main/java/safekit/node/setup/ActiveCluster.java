@@ -9,12 +9,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.cluster.ClusterReader;
+import safekit.core.config.cluster.Lan;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.address.VirtualIp;
+import safekit.core.config.module.network.Farm;
+import safekit.core.config.module.network.LanReference;
 import safekit.core.wire.ClusterKey;
 import safekit.core.wire.Header;
 import safekit.node.address.ResolvedAddresses;
 import safekit.node.cluster.ClusterFiles;
+import safekit.node.cluster.Loopback;
 import safekit.node.cluster.OwnNode;
 import safekit.node.farm.FarmSetup;
 import safekit.node.home.Home;
@@ -80,16 +84,20 @@ public record ActiveCluster(ClusterConfig config, long id, @Nullable ClusterKey 
             throws IOException {
         ActiveCluster applied = read(home.home());
         VirtualIp vip = config.vip();
+        Farm farm = Objects.requireNonNull(config.farm(), "validated");
+        String own =
+                applied.config().nodes().contains(nodeName)
+                        ? nodeName
+                        : OwnNode.name(resolved(home.home()), nodeName);
+        for (LanReference reference : farm.lans()) {
+            Lan lan = reference.in(applied.config());
+            if (lan != null) {
+                Loopback.refuse(lan, own);
+            }
+        }
         return FarmSetup.of(
-                new FarmSetup.Speaker(
-                        home.name(),
-                        moduleId,
-                        applied.config().nodes().contains(nodeName)
-                                ? nodeName
-                                : OwnNode.name(resolved(home.home()), nodeName),
-                        applied.id(),
-                        incarnation),
-                Objects.requireNonNull(config.farm(), "validated"),
+                new FarmSetup.Speaker(home.name(), moduleId, own, applied.id(), incarnation),
+                farm,
                 vip,
                 vip == null ? Map.of() : ResolvedAddresses.resolve(home, vip),
                 applied.config(),

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import safekit.core.compare.NotUnderstood;
-import safekit.core.config.HostAddress;
 import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.cluster.Lan;
 import safekit.core.config.cluster.Node;
@@ -220,14 +219,11 @@ public record ModuleSetup(
         int port = heart.port(moduleId);
         var routes = new ArrayList<Route>();
         for (Heartbeat heartbeat : heart.heartbeats()) {
-            HostAddress here = node(heartbeat, cluster, own).ownAddress();
-            InetAddress local = HostNames.address(here);
+            InetAddress local = HostNames.address(node(heartbeat, cluster, own).ownAddress());
             Node other = node(heartbeat, cluster, peer);
             InetAddress remote = HostNames.reachable(other.address(), local);
             if (local.isLoopbackAddress() && !remote.isLoopbackAddress()) {
-                throw new IOException(
-                        "%s cannot be reached by %s: %s"
-                                .formatted(own, peer, Loopback.sentence(here.host())));
+                Loopback.refuse(lan(heartbeat, cluster), own);
             }
             routes.add(
                     new Route(
