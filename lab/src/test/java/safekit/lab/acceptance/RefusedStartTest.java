@@ -11,7 +11,7 @@ import safekit.lab.product.NotesModule;
 /** The commands prim and second say at once what they refuse, and why. */
 class RefusedStartTest extends OnTwoNodes {
     private static final String START_OTHER =
-            "Start the other node first: there safekit start -m notes,"
+            "Start node1 first: there safekit start -m notes,"
                     + " then here safekit second -m notes\n";
 
     RefusedStartTest() {

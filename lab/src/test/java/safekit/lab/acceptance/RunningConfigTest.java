@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.host.Outcome;
+import safekit.lab.product.Clusters;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
@@ -244,6 +245,22 @@ class RunningConfigTest extends OnTwoNodes {
         node2.sh("cat >" + FILE + " <<'END'\n" + file + "END").orThrow();
         assertThat(node2.attempt("config").out()).contains("Module notes has the id 1 from now on");
         node2.start().becomes("SECOND Ready");
+    }
+
+    /** `cluster config` makes a key of its own on each node on which it gets the XML file. */
+    @Test
+    void prim_is_refused_beside_a_primary_with_another_key_of_the_cluster() {
+        pair.firstAlone();
+        node2.safekit("cluster", "config").orThrow();
+        Outcome refused = node2.attempt("prim");
+        assertThat(refused.exit()).isEqualTo(1);
+        assertThat(refused.err())
+                .startsWith("Error: prim refused: node1 is heard, but it has another ")
+                .contains("safekit cluster config");
+        node2.becomes("STOP NotReady").neverLogged(START_PRIM);
+        Clusters.apply(pair.nodes(), Clusters.of(pair.lab(), pair.nodes()));
+        node2.start().becomes("SECOND Ready");
+        node1.neverLogged(STOP_PRIM);
     }
 
     /**

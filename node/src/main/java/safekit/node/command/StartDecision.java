@@ -139,9 +139,9 @@ final class StartDecision {
         }
     }
 
-    private static String startOther(String module) {
-        return "Start the other node first: there safekit start -m %1$s, then here safekit second -m %1$s"
-                .formatted(module);
+    private String startOther(String module) {
+        return "Start %2$s first: there safekit start -m %1$s, then here safekit second -m %1$s"
+                .formatted(module, supervisor.settings().peer(module));
     }
 
     /** Finds the reason and the advice in the lines; null while they are not there. */

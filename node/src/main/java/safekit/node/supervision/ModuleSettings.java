@@ -9,6 +9,8 @@ import safekit.core.config.module.network.Heart;
 import safekit.core.config.module.service.BootSetting;
 import safekit.node.home.ModuleHome;
 import safekit.node.install.Modules;
+import safekit.node.local.CommandFailed;
+import safekit.node.setup.ModuleSetup;
 import safekit.node.store.UserSetting;
 
 /**
@@ -32,6 +34,16 @@ public record ModuleSettings(Modules modules, ClusterSight sight, Pulses pulses)
         ModuleConfig config = modules.readable(name);
         Heart heart = config == null ? null : config.heart();
         return heart == null ? DEFAULT_TIMEOUT : heart.timeout();
+    }
+
+    /** What advice calls the other node of a mirror: its name, when that can be found out. */
+    public String peer(String name) {
+        try {
+            ModuleHome module = modules.required(name);
+            return ModuleSetup.read(module, modules.id(module), "").peerName();
+        } catch (IOException | CommandFailed unknown) {
+            return "the other node";
+        }
     }
 
     /**
