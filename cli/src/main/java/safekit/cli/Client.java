@@ -76,10 +76,28 @@ final class Client {
         Thread.ofPlatform().daemon().start(taken);
         OutputStream err = new FileOutputStream(FileDescriptor.err);
         try (SocketChannel channel = await(taken)) {
-            return answer(
-                    channel, output -> (output.stream() == 1 ? out : err).write(output.bytes()));
+            return answer(channel, output -> print(output, output.stream() == 1 ? out : err));
         } catch (BadLocalMessage e) {
             throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /** Thrown when the program behind a pipe reads no more, as {@code head} does. */
+    static final class ReaderLeft extends IOException {
+        private static final long serialVersionUID = 1;
+
+        ReaderLeft(IOException cause) {
+            super(cause);
+        }
+    }
+
+    private static void print(Output output, OutputStream to) throws IOException {
+        try {
+            to.write(output.bytes());
+        } catch (IOException failed) {
+            // Java tells the cause only in words, which depend on the user's language.
+            Path target = Files.readSymbolicLink(Path.of("/proc/self/fd/" + output.stream()));
+            throw target.toString().startsWith("pipe:") ? new ReaderLeft(failed) : failed;
         }
     }
 

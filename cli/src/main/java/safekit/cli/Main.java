@@ -20,8 +20,8 @@ import safekit.core.message.CommandText;
  * them. Exit codes: 0 ok, 1 failure, 2 usage, 3 daemon not running (docs/manual/commands.md).
  */
 public final class Main {
-    private static final int FAILURE = 1;
-    private static final int USAGE = 2;
+    static final int FAILURE = 1;
+    static final int USAGE = 2;
 
     /** safeadmin does not run, or another node has not answered. */
     static final int NOT_RUNNING = 3;
@@ -60,6 +60,8 @@ public final class Main {
                                         safe.toString(), path -> Files.exists(Path.of(path))));
             }
             code = NOT_RUNNING;
+        } catch (Client.ReaderLeft e) {
+            code = FAILURE; // The reader has what it wanted, so there is nothing to tell.
         } catch (IOException e) {
             System.err.println("Error: " + e.getMessage());
             code = FAILURE;

@@ -193,6 +193,31 @@ class CommandLineTest {
     }
 
     @Test
+    void a_reader_that_leaves_gets_no_error_but_a_full_disk_does() throws Exception {
+        try (var talking = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            talking.bind(UnixDomainSocketAddress.of(directory.resolve("safeadmin.sock")));
+            Thread.ofPlatform().daemon().start(() -> talk(talking));
+            assertThat(inShell("\"$@\" level | head -n 1")).isEqualTo(new Result(0, "line\n", ""));
+            Thread.ofPlatform().daemon().start(() -> talk(talking));
+            assertThat(inShell("\"$@\" level >/dev/full"))
+                    .isEqualTo(new Result(1, "", "Error: No space left on device\n"));
+        }
+    }
+
+    /** Stands for safeadmin: prints lines until the command has ended. */
+    private static void talk(ServerSocketChannel listener) {
+        try (SocketChannel channel = listener.accept()) {
+            while (channel.isOpen()) {
+                channel.write(LocalCodec.encode(Output.of(1, "line\n")));
+            }
+        } catch (IOException ended) {
+            // That is what it waited for.
+        } catch (BadLocalMessage e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    @Test
     void a_socket_that_cannot_be_reached_is_said_at_once()
             throws IOException, InterruptedException {
         Path loop = directory.resolve("safeadmin.sock");
@@ -217,7 +242,18 @@ class CommandLineTest {
 
     private static Result safekit(Path var, String... arguments)
             throws IOException, InterruptedException {
-        return safekit(List.of(classes("core"), classes("cli"), library()), var, arguments);
+        return safekit(places(), var, arguments);
+    }
+
+    /** Runs a line of the shell, in which {@code "$@"} is the command. */
+    private Result inShell(String line) throws IOException, InterruptedException {
+        var words = new ArrayList<>(List.of("env", "LC_ALL=C", "sh", "-c", line, "sh"));
+        words.addAll(command(places(), directory));
+        return run(words);
+    }
+
+    private static List<Path> places() {
+        return List.of(classes("core"), classes("cli"), library());
     }
 
     private static Path classes(String part) {
@@ -231,17 +267,22 @@ class CommandLineTest {
 
     private static Result safekit(List<Path> places, Path var, String... arguments)
             throws IOException, InterruptedException {
-        String classes = places.stream().map(Path::toString).collect(Collectors.joining(":"));
-        List<String> words =
-                new ArrayList<>(
-                        List.of(
-                                ProcessHandle.current().info().command().orElseThrow(),
-                                "-cp",
-                                classes,
-                                Main.class.getName(),
-                                "/opt/safekit",
-                                var.toString()));
+        var words = new ArrayList<>(command(places, var));
         words.addAll(List.of(arguments));
+        return run(words);
+    }
+
+    private static List<String> command(List<Path> places, Path var) {
+        return List.of(
+                ProcessHandle.current().info().command().orElseThrow(),
+                "-cp",
+                places.stream().map(Path::toString).collect(Collectors.joining(":")),
+                Main.class.getName(),
+                "/opt/safekit",
+                var.toString());
+    }
+
+    private static Result run(List<String> words) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(words);
         builder.environment().remove("SAFEMODULE");
         Process process = builder.start();

@@ -37,6 +37,18 @@ class CommandsPageTest {
     }
 
     @Test
+    void each_exit_code_stands_there() throws IOException {
+        assertThat(rows("exit code").map(row -> row[0] + " " + row[1]))
+                .satisfiesExactly(
+                        row -> assertThat(row).startsWith("0 done"),
+                        row -> assertThat(row).startsWith(Main.FAILURE + " failed"),
+                        row -> assertThat(row).startsWith(Main.USAGE + " mistyped"),
+                        row ->
+                                assertThat(row)
+                                        .startsWith(Main.NOT_RUNNING + " safeadmin does not run"));
+    }
+
+    @Test
     void each_example_can_be_typed() throws IOException, UsageError {
         for (String[] row : rows("command").toList()) {
             List<String> words = words(code(row[2]));
