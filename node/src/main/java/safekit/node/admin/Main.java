@@ -63,7 +63,7 @@ public final class Main {
     }
 
     private static void run(Home home) throws IOException {
-        SqliteLibrary.unpackInto(home.var().resolve("native"));
+        SqliteLibrary.prepare(home.var().resolve("native"));
         Daemon daemon = new Daemon(home, parts(home));
         LocalServer server = daemon.open();
         Path htdocs = home.safe().resolve("web/htdocs");

@@ -70,7 +70,7 @@ public final class Main {
                 System.exit(ModuleProcess.HELD);
             }
             LeftScript.endAll(home);
-            SqliteLibrary.unpackInto(home.userVar().resolve("native"));
+            SqliteLibrary.prepare(home.userVar().resolve("native"));
             var journal = new Journal(new ModuleLog(home.log()));
             Thread.setDefaultUncaughtExceptionHandler(
                     (thread, bug) -> lastWords(journal, thread, bug));

@@ -100,8 +100,8 @@ final class Database implements AutoCloseable {
     }
 
     /**
-     * Connects. SQLite first unpacks its native code, which fails when the disk is full or the
-     * directory does not allow programs.
+     * Connects. SQLite first loads its native code, which fails when the directory does not allow
+     * programs.
      */
     private static Connection connect(SQLiteConfig config, Path file) throws SQLException {
         try {

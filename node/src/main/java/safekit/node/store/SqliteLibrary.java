@@ -6,19 +6,29 @@ import java.nio.file.Path;
 import safekit.node.disk.FileTree;
 
 /**
- * Chooses the directory into which SQLite unpacks its native code. It belongs to this process
- * alone: in /tmp others could write, and the code would stay there.
+ * Tells SQLite where its native code is. An installation has it beside its jars. Elsewhere SQLite
+ * unpacks it into a directory of this process alone: in /tmp others could write, and the code would
+ * stay there.
  */
 public final class SqliteLibrary {
+    private static final String NAME = "libsqlitejdbc.so";
+
     private SqliteLibrary() {}
 
     /**
-     * Uses this directory and removes what a process that died left there. Call it before the first
-     * database is opened.
+     * Call it before the first database is opened.
+     *
+     * @param own the directory of this process; what an earlier one left there is removed
      */
-    public static void unpackInto(Path directory) throws IOException {
-        FileTree.delete(directory);
-        Files.createDirectories(directory);
-        System.setProperty("org.sqlite.tmpdir", directory.toString());
+    public static void prepare(Path own) throws IOException {
+        FileTree.delete(own);
+        String firstJar = System.getProperty("java.class.path", "").split(":", 2)[0];
+        Path installed = Path.of(firstJar).toAbsolutePath().resolveSibling(NAME);
+        if (Files.isReadable(installed)) {
+            System.setProperty("org.sqlite.lib.path", FileTree.parent(installed).toString());
+            System.setProperty("org.sqlite.lib.name", NAME);
+        }
+        Files.createDirectories(own);
+        System.setProperty("org.sqlite.tmpdir", own.toString());
     }
 }

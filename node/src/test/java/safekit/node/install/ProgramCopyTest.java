@@ -67,6 +67,17 @@ class ProgramCopyTest {
     }
 
     @Test
+    void a_copy_serves_each_start_until_another_version_is_installed() throws Exception {
+        String first = run("");
+        free(300_000);
+        assertThat(run("")).isEqualTo(first);
+        free(500_000);
+        program("safe/private/lib/safekit-node.jar", "the next version");
+        assertThat(run("")).isNotEqualTo(first);
+        assertThat(directory.resolve("var/program").toFile().list()).hasSize(1);
+    }
+
+    @Test
     void it_says_when_there_is_no_room_for_a_copy() throws Exception {
         free(300_000);
         assertThat(run(""))
