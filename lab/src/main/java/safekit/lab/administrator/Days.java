@@ -104,7 +104,6 @@ public final class Days implements AutoCloseable {
     /** Makes the nodes a pair with the first configuration. */
     private void begin() {
         if (changed) {
-            pair.bothStopped();
             desk.clear();
         }
         pair.paired();

@@ -18,15 +18,27 @@ final class Desk {
     /** The number of a third machine, which is in the cluster but was never switched on. */
     private static final int THIRD = 3;
 
+    /**
+     * A node counts as lost after about the usual time, but with a quarter of the messages: twenty
+     * daemons share the processors.
+     */
+    private static final String LANS = "<lans pulse=\"400ms\" mlost_count=\"5\" slost_count=\"4\">";
+
     private static final List<String> FILES = List.of("userconfig.xml", "modulekey.dat");
 
     private final Pair pair;
     private final String asDelivered;
 
-    /** Begins with the configuration with which the pair was opened. */
+    /** Begins with the configuration of the module with which the pair was opened. */
     Desk(Pair pair) {
         this.pair = pair;
         this.asDelivered = read(userconfig(pair.node1()));
+        firstCluster();
+    }
+
+    private void firstCluster() {
+        configureCluster(pair.node1(), false).orThrow();
+        carryCluster(pair.node1(), pair.node2()).orThrow();
     }
 
     private static Path conf(Node node) {
@@ -107,7 +119,7 @@ final class Desk {
 
     /** Applies a cluster of the two nodes, or of these and a third one, with a new key. */
     Outcome configureCluster(Node node, boolean three) {
-        String cluster = Clusters.of(pair.lab(), pair.nodes());
+        String cluster = Clusters.of(pair.lab(), pair.nodes()).replace("<lans>", LANS);
         for (var lan : three ? pair.lab().lans() : List.<safekit.lab.host.Lan>of()) {
             String second = pair.node2().host().address(lan) + "\"/>\n";
             String third = "  <node name=\"node3\" addr=\"%s\"/>\n".formatted(lan.address(THIRD));
@@ -159,14 +171,20 @@ final class Desk {
         return pair.node1().sh(line).orThrow().out() + pair.node2().sh(line).orThrow().out();
     }
 
-    /** Restores the first cluster, configuration and key; the module must be stopped. */
+    /**
+     * Restores the first cluster, configuration and key of a pair. The first node goes on serving
+     * if it can, because each start takes seconds of processor time.
+     */
     void clear() {
+        pair.node2().stop().becomes("STOP NotReady");
+        pair.node1().becomes("ALONE Ready");
+        firstCluster();
         for (Node node : pair.nodes()) {
             write(userconfig(node), asDelivered);
             key(node, false);
+            if (!node.attempt("config").succeeded()) {
+                node.stop().becomes("STOP NotReady").order("config");
+            }
         }
-        configureCluster(pair.node1(), false).orThrow();
-        carryCluster(pair.node1(), pair.node2()).orThrow();
-        pair.nodes().forEach(node -> node.order("config"));
     }
 }

@@ -5,24 +5,36 @@ import java.util.ArrayList;
 import java.util.List;
 import safekit.lab.observe.Watch.Served;
 
-/** Records when nothing connected the nodes. Only in these times may both serve. */
+/**
+ * Records when nothing connected the nodes. Only in these times may both begin to serve. They must
+ * end that as soon as they understand each other, which they cannot while their keys differ.
+ */
 final class Isolation {
-    private record Time(long from, long until) {}
+    private static final long NOT_YET = Long.MAX_VALUE / 2;
+
+    private record Time(long from, long connected, long understood) {}
 
     private final List<Time> times = new ArrayList<>();
-    private long since = -1;
 
     /**
      * Must be called whenever the nodes may have lost or found each other. The time is that of
      * System.nanoTime.
      */
-    void now(boolean isolated, long nanos) {
-        if (isolated && since < 0) {
-            since = nanos;
-        } else if (!isolated && since >= 0) {
-            times.add(new Time(since, nanos));
-            since = -1;
+    void apart(long nanos) {
+        if (times.isEmpty() || times.getLast().connected() != NOT_YET) {
+            times.add(new Time(nanos, NOT_YET, NOT_YET));
         }
+    }
+
+    /** As {@link #apart}, when something connects the nodes. */
+    void connected(long nanos, boolean keysDiffer) {
+        long understood = keysDiffer ? NOT_YET : nanos;
+        times.replaceAll(
+                time ->
+                        new Time(
+                                time.from(),
+                                Math.min(time.connected(), nanos),
+                                Math.min(time.understood(), understood)));
     }
 
     /**
@@ -65,12 +77,9 @@ final class Isolation {
 
     /** For an overlap that began at this moment: from when on it is an error. */
     private long excusedUntil(long from, Duration hearing) {
-        if (since >= 0 && from >= since) {
-            return Long.MAX_VALUE;
-        }
         return times.stream()
-                .filter(time -> time.from() <= from && from <= time.until() + hearing.toNanos())
-                .mapToLong(time -> time.until() + hearing.toNanos())
+                .filter(time -> time.from() <= from && from <= time.connected() + hearing.toNanos())
+                .mapToLong(time -> time.understood() + hearing.toNanos())
                 .max()
                 .orElse(from);
     }

@@ -20,7 +20,7 @@ import safekit.lab.product.Pair;
 
 /**
  * Runs one day of an administrator while a client writes notes, and checks that: two nodes never
- * serve at once while anything connects them; the service never stands still for longer than the
+ * serve at once but for {@link Isolation}; the service never stands still for longer than the
  * timeouts explain while a node with complete data is to run; acts that need no interruption cause
  * none; no acknowledged note is lost; and once everything is repaired and started, the nodes are a
  * pair again.
@@ -218,14 +218,15 @@ final class Trial {
      * waits for that reason. It must not begin to serve then: it cannot know whether its peer does.
      */
     private boolean waitsForKeys(Node node) {
-        if (!situation.isOn(0)
-                || !situation.isOn(1)
-                || !desk.keysDiffer()
-                || !node.state().equals("WAIT NotReady")) {
+        if (!keysDiffer() || !node.state().equals("WAIT NotReady")) {
             return false;
         }
         List<String> rules = node.messages("Action wait from failover rule <rule>");
         return !rules.isEmpty() && rules.getLast().endsWith(" peer_refused");
+    }
+
+    private boolean keysDiffer() {
+        return situation.isOn(0) && situation.isOn(1) && desk.keysDiffer();
     }
 
     private List<String> states() {
@@ -238,7 +239,7 @@ final class Trial {
      */
     private void note(Watch watch) {
         if (situation.isConnected()) {
-            isolation.now(false, System.nanoTime());
+            isolation.connected(System.nanoTime(), keysDiffer());
         } else {
             separated();
         }
@@ -254,7 +255,7 @@ final class Trial {
 
     private void separated() {
         long now = System.nanoTime();
-        isolation.now(true, now);
+        isolation.apart(now);
         if (apartSince < 0) {
             apartSince = now;
         }

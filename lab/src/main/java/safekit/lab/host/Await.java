@@ -5,11 +5,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Waits for conditions, always with a deadline. It spends at most a third of the time on looking: a
- * look often starts a program, and the processes that it waits for need the processor. Thread-safe.
+ * Waits for conditions, always with a deadline. It spends at most a third of the time on looking,
+ * and looks less often the longer it has waited: a look often starts a program, and the processes
+ * that it waits for need the processor. Thread-safe.
  */
 public final class Await {
     private static final long POLL_NANOS = 50_000_000;
+    private static final long SLOW_POLL_NANOS = 250_000_000;
     private static final int PATIENCE = Integer.getInteger("lab.patience", 1);
 
     /**
@@ -51,7 +53,8 @@ public final class Await {
                         "not within " + patient(deadline).toMillis() + " ms: " + condition);
             }
             progress.waiting(condition, since);
-            LockSupport.parkNanos(Math.max(POLL_NANOS, 2 * (now - looked)));
+            long poll = Math.clamp(since.toNanos() / 10, POLL_NANOS, SLOW_POLL_NANOS);
+            LockSupport.parkNanos(Math.max(poll, 2 * (now - looked)));
         }
     }
 }

@@ -49,13 +49,13 @@ public final class Clusters {
         Node first = nodes.getFirst();
         Path directory = first.safevar().resolve("cluster");
         Pair.write(first.host(), directory.resolve("cluster.xml"), cluster);
-        first.safekit("cluster", "config").orThrow();
+        first.prepare("cluster", "config").orThrow();
         Path made = first.host().path(directory.resolve("cluster.zip"));
         for (Node node : nodes.subList(1, nodes.size())) {
             between.run();
             Path zip = node.host().disk().resolve("cluster.zip");
             copy(made, node.host().path(zip));
-            node.safekit("cluster", "config", zip.toString()).orThrow();
+            node.prepare("cluster", "config", zip.toString()).orThrow();
         }
     }
 

@@ -195,10 +195,23 @@ public final class Node {
         sharesJava = true;
     }
 
+    /**
+     * Runs `safekit` with these words in the Java process that the node's questions share. That is
+     * for commands which only prepare a test: errors are part of their output.
+     */
+    Outcome prepare(String... words) {
+        return questions.run(List.of(words));
+    }
+
+    /** As {@link #prepare}, for a command of the module. */
+    Outcome prepareModule(String verb) {
+        return prepare(verb, "-m", module);
+    }
+
     /** Runs `safekit` with these words. */
     public Outcome safekit(String... words) {
         if (sharesJava) {
-            return questions.run(List.of(words));
+            return prepare(words);
         }
         var line = new ArrayList<String>();
         line.add(safe().resolve("safekit").toString());

@@ -10,7 +10,8 @@ import safekit.lab.host.Await;
  * The settings in the userconfig.xml of the notes module that tests choose. Times that are long by
  * default are short here.
  *
- * @param timeout silence before a heartbeat is lost; it has room for fifteen heartbeats at least
+ * @param timeout silence before a heartbeat is lost
+ * @param pulses for how many heartbeats the timeout has room at least
  * @param defaultprim the node that prefers to be primary; empty: the attribute is absent
  * @param failover whether the secondary takes over by itself
  * @param interfaceCheck whether a lost carrier of the virtual address's interface counts
@@ -19,6 +20,7 @@ import safekit.lab.host.Await;
  */
 public record NotesModule(
         Duration timeout,
+        int pulses,
         String defaultprim,
         boolean failover,
         boolean interfaceCheck,
@@ -46,7 +48,13 @@ public record NotesModule(
         replication.put("locktimeout", seconds(8));
         replication.put("sendtimeout", seconds(5));
         return new NotesModule(
-                Await.patient(Duration.ofSeconds(3)), "alone", true, false, replication, "");
+                Await.patient(Duration.ofSeconds(3)),
+                PULSES,
+                "alone",
+                true,
+                false,
+                replication,
+                "");
     }
 
     private static String seconds(int usual) {
@@ -54,32 +62,41 @@ public record NotesModule(
     }
 
     public NotesModule withTimeout(Duration chosen) {
-        return new NotesModule(chosen, defaultprim, failover, interfaceCheck, replication, witness);
+        return new NotesModule(
+                chosen, pulses, defaultprim, failover, interfaceCheck, replication, witness);
+    }
+
+    public NotesModule withPulses(int chosen) {
+        return new NotesModule(
+                timeout, chosen, defaultprim, failover, interfaceCheck, replication, witness);
     }
 
     public NotesModule withDefaultprim(String chosen) {
-        return new NotesModule(timeout, chosen, failover, interfaceCheck, replication, witness);
+        return new NotesModule(
+                timeout, pulses, chosen, failover, interfaceCheck, replication, witness);
     }
 
     public NotesModule withoutFailover() {
-        return new NotesModule(timeout, defaultprim, false, interfaceCheck, replication, witness);
+        return new NotesModule(
+                timeout, pulses, defaultprim, false, interfaceCheck, replication, witness);
     }
 
     public NotesModule withInterfaceCheck() {
-        return new NotesModule(timeout, defaultprim, failover, true, replication, witness);
+        return new NotesModule(timeout, pulses, defaultprim, failover, true, replication, witness);
     }
 
     /** These settings with an attribute of {@code <rfs>} replaced. */
     public NotesModule withReplication(String attribute, String value) {
         var all = new TreeMap<>(replication);
         all.put(attribute, value);
-        return new NotesModule(timeout, defaultprim, failover, interfaceCheck, all, witness);
+        return new NotesModule(
+                timeout, pulses, defaultprim, failover, interfaceCheck, all, witness);
     }
 
     /** These settings with a split-brain witness at this address. */
     public NotesModule withWitness(String address) {
         return new NotesModule(
-                timeout, defaultprim, failover, interfaceCheck, replication, address);
+                timeout, pulses, defaultprim, failover, interfaceCheck, replication, address);
     }
 
     public NotesModule withSlowCopy(int kilobytesPerSecond) {
@@ -87,7 +104,7 @@ public record NotesModule(
     }
 
     private Duration pulse() {
-        Duration most = timeout.dividedBy(PULSES);
+        Duration most = timeout.dividedBy(pulses);
         return most.compareTo(USUAL_PULSE) < 0 ? most : USUAL_PULSE;
     }
 

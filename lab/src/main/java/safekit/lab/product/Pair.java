@@ -139,14 +139,14 @@ public final class Pair implements AutoCloseable {
         for (Node node : nodes()) {
             Path file = node.safe().resolve("modules/" + NotesModule.NAME + "/conf/userconfig.xml");
             write(node.host(), file, module.userconfig(virtualAddress(), "" + node.replicated()));
-            node.order("config");
+            node.prepareModule("config").orThrow();
         }
     }
 
     /** Brings the pair into a state: both nodes run, nothing is cut, and the module is stopped. */
     public void bothStopped() {
         repair();
-        nodes().forEach(node -> node.attempt("stop"));
+        nodes().forEach(node -> node.prepareModule("stop"));
         nodes().forEach(node -> node.becomes("STOP NotReady"));
         mark();
     }
@@ -155,11 +155,12 @@ public final class Pair implements AutoCloseable {
     public void paired() {
         if (!everPaired) {
             bothStopped();
-            node1.prim().becomes("ALONE Ready");
+            node1.prepareModule("prim").orThrow();
+            node1.becomes("ALONE Ready");
         }
         whole();
         if (node2.state().equals("PRIM Ready")) {
-            node1.swap();
+            node1.prepareModule("swap").orThrow();
             node1.becomes("PRIM Ready");
             node2.becomes("SECOND Ready");
         }
@@ -170,7 +171,8 @@ public final class Pair implements AutoCloseable {
     /** Brings the pair, from any state, to node1 ALONE Ready and node2 stopped in order. */
     public void firstAlone() {
         paired();
-        node2.stop().becomes("STOP NotReady");
+        node2.prepareModule("stop").orThrow();
+        node2.becomes("STOP NotReady");
         node1.becomes("ALONE Ready");
         mark();
     }
@@ -180,7 +182,7 @@ public final class Pair implements AutoCloseable {
         repair();
         for (Node node : nodes()) {
             if (node.state().equals("STOP NotReady")) {
-                Outcome start = node.attempt("start");
+                Outcome start = node.prepareModule("start");
                 // After a crash safeadmin starts the module too, and may be first.
                 if (!start.toString().contains(" is already ")) {
                     start.orThrow();
@@ -293,7 +295,7 @@ public final class Pair implements AutoCloseable {
     // --- configuration ---
 
     private void installModule(Node node) {
-        node.safekit("module", "install", "-m", NotesModule.NAME, "-M", "1", "notes.safe")
+        node.prepare("module", "install", "-m", NotesModule.NAME, "-M", "1", "notes.safe")
                 .orThrow();
     }
 

@@ -111,6 +111,7 @@ final class Questions {
                 System.getProperty("java.home") + "/bin/java",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
+                "-XX:CompileThresholdScaling=5",
                 "-XX:-UsePerfData",
                 "-Xmx64m",
                 "-XX:SharedArchiveFile=" + lib.resolve("cli.jsa"),

@@ -59,7 +59,7 @@ public final class Servers implements AutoCloseable {
             Clusters.configure(servers.lab, servers.nodes);
             servers.nodes.forEach(
                     node ->
-                            node.safekit("module", "install", "-m", module, "-M", "1", "farm.safe")
+                            node.prepare("module", "install", "-m", module, "-M", "1", "farm.safe")
                                     .orThrow());
             return servers;
         } catch (RuntimeException | Error failure) {
@@ -111,14 +111,14 @@ public final class Servers implements AutoCloseable {
             node.sh("rm -f " + current + "/bin/*").orThrow();
             scripts.forEach(node::script);
             Pair.write(node.host(), current.resolve("conf/userconfig.xml"), userconfig);
-            node.order("config");
+            node.prepareModule("config").orThrow();
         }
     }
 
     /** Switches all nodes on, connects them and stops the module; sets a mark in the logs. */
     public void allStopped() {
         for (Node node : allOn()) {
-            node.attempt("stop");
+            node.prepareModule("stop");
         }
         nodes.forEach(node -> node.becomes("STOP NotReady").mark());
     }
@@ -133,7 +133,7 @@ public final class Servers implements AutoCloseable {
     public void allServe() {
         for (Node node : allOn()) {
             if (!node.state().equals("UP Ready")) {
-                node.attempt("start");
+                node.prepareModule("start");
             }
         }
         nodes.forEach(node -> node.becomes("UP Ready").mark());
@@ -142,7 +142,7 @@ public final class Servers implements AutoCloseable {
     /** As {@link #allServe}, but starts the module anew everywhere. */
     public void allUp() {
         allStopped();
-        nodes.forEach(Node::start);
+        nodes.forEach(node -> node.prepareModule("start").orThrow());
         nodes.forEach(node -> node.becomes("UP Ready").mark());
     }
 

@@ -39,6 +39,9 @@ class AdministratorTest {
     /** How many pairs of hosts have their days side by side. Most of a day is waiting. */
     private static final int PAIRS = Math.min(DAYS, Integer.getInteger("admin.pairs", 1));
 
+    /** With two heartbeats a second: more would take the processors from the other pairs. */
+    private static final NotesModule MODULE = NotesModule.quick().withPulses(6);
+
     private final AtomicLong next = new AtomicLong(SEED);
 
     @Test
@@ -58,7 +61,7 @@ class AdministratorTest {
     /** Runs days until none is left, and returns what went wrong. */
     private List<String> daysOnOnePair() {
         var violations = new ArrayList<String>();
-        try (var days = new Days(NotesModule.quick(), ATTEMPTS)) {
+        try (var days = new Days(MODULE, ATTEMPTS)) {
             for (long seed = next.getAndIncrement();
                     seed < SEED + DAYS;
                     seed = next.getAndIncrement()) {
