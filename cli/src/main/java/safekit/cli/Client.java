@@ -95,9 +95,8 @@ final class Client {
         try {
             to.write(output.bytes());
         } catch (IOException failed) {
-            // Java tells the cause only in words, which depend on the user's language.
-            Path target = Files.readSymbolicLink(Path.of("/proc/self/fd/" + output.stream()));
-            throw target.toString().startsWith("pipe:") ? new ReaderLeft(failed) : failed;
+            // Java tells the cause only in words. In another language it stays an ordinary error.
+            throw "Broken pipe".equals(failed.getMessage()) ? new ReaderLeft(failed) : failed;
         }
     }
 

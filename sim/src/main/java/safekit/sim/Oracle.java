@@ -13,7 +13,7 @@ import safekit.sim.network.Network;
 
 /**
  * Knows every write and which host has acknowledged it, and reports when one is missing where it
- * must not be. docs/generations.md, section 8, explains the invariants D1 to D6.
+ * must not be. docs/generations.md, section 8, explains the invariants D1 to D7.
  */
 final class Oracle {
     /** One write of the application. */

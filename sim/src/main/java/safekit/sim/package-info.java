@@ -16,7 +16,7 @@
  * <p>What went wrong begins with the name of the broken rule:
  *
  * <ul>
- *   <li>D1 to D6: docs/generations.md, section 8.
+ *   <li>D1 to D7: docs/generations.md, section 8.
  *   <li>M6: scripts, mount and addresses are used in their order, and nothing is left after the
  *       end.
  *   <li>M7: when everything is quiet, both nodes have the same data.
