@@ -1,8 +1,8 @@
 # One entry for everything; each target can be run alone. Needs root for what mounts or makes namespaces.
 MVN := mvn -B -q
 JDK25 := $(shell ls -d /usr/lib/jvm/*25* 2>/dev/null | head -n 1)
-# Three test classes at once: most of them wait for something.
-SIDE_BY_SIDE := JAVA_HOME=$(JDK25) mvn -B -Dtest.processes=3
+# Two parts at once, and three test classes of each: most of them wait for something.
+SIDE_BY_SIDE := JAVA_HOME=$(JDK25) mvn -B -T2 -Dtest.processes=3
 SIM := $(JDK25)/bin/java -XX:+UseSerialGC -cp core/target/classes:sim/target/classes safekit.sim.Main
 
 BENCH := $(JDK25)/bin/java --enable-native-access=safekit.lab -p lab/target/classes:bench/target/classes \

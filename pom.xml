@@ -126,6 +126,7 @@
           <configuration>
             <argLine>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler.level} ${test.jvm.arguments}</argLine>
             <forkCount>${test.processes}</forkCount>
+            <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <rewrite>${rewrite}</rewrite>
