@@ -67,18 +67,23 @@ class LiveFarmTest extends OnServers {
 
     /** Such a node would hear nobody, and answer all clients beside the others. */
     @Test
-    void a_start_is_refused_when_the_own_name_has_come_to_mean_the_loopback() {
+    void a_start_waits_while_the_own_name_means_the_loopback() {
         servers.allStopped();
         Node last = nodes.getLast();
         String cluster = Clusters.of(servers.lab(), nodes);
         String address = last.host().address(servers.lab().lans().getFirst());
         nodes.forEach(node -> node.sh("echo " + address + " web3 >> /etc/hosts").orThrow());
         Clusters.apply(nodes, cluster.replace('"' + address + '"', "\"web3\""));
-        last.sh("sed 's/.* web3/127.0.1.1 web3/' /etc/hosts > h && cat h > /etc/hosts").orThrow();
+        last.sh("cp /etc/hosts right && sed 's/.* web3/127.0.1.1 web3/' right > /etc/hosts")
+                .orThrow();
         try {
-            last.attempt("start");
-            last.logged("<any>node3 cannot be reached by node1<any> is '127.0.1.1 web3'")
+            last.start()
+                    .becomes("WAIT NotReady")
+                    .logged(
+                            "The start waits: node3 cannot be reached by node1: <why> is '127.0.1.1 web3'. <advice>")
                     .neverLogged("Script start_both<any>");
+            last.sh("cat right > /etc/hosts").orThrow();
+            last.becomes("UP Ready");
         } finally {
             servers.allStopped();
             Clusters.apply(nodes, cluster);

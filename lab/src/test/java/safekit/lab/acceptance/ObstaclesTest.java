@@ -69,18 +69,20 @@ class ObstaclesTest extends OnTwoNodes {
 
     /** Some installers write /etc/hosts anew at each boot. */
     @Test
-    void a_start_is_refused_when_the_own_name_has_come_to_mean_the_loopback() {
-        pair.bothStopped();
+    void a_start_waits_while_the_own_name_means_the_loopback() {
+        pair.firstAlone();
         String cluster = Clusters.of(pair.lab(), pair.nodes());
         String address = node2.host().address(pair.lab().lans().getFirst());
         pair.nodes().forEach(node -> node.sh("echo " + address + " db2 >> /etc/hosts").orThrow());
         Clusters.apply(pair.nodes(), cluster.replace('"' + address + '"', "\"db2\""));
-        node2.sh("sed 's/.* db2/127.0.1.1 db2/' /etc/hosts > h && cat h > /etc/hosts").orThrow();
-        Outcome refused = node2.attempt("prim");
-        assertThat(refused.exit()).isEqualTo(1);
-        assertThat(refused.err())
-                .contains("node2 cannot be reached by node1", "of /etc/hosts is '127.0.1.1 db2'");
-        node2.neverLogged(START_PRIM);
+        node2.sh("cp /etc/hosts right && sed 's/.* db2/127.0.1.1 db2/' right > /etc/hosts")
+                .orThrow();
+        node2.start()
+                .becomes("WAIT NotReady")
+                .logged(
+                        "The start waits: node2 cannot be reached by node1: <why> is '127.0.1.1 db2'. <advice>");
+        node2.sh("cat right > /etc/hosts").orThrow();
+        node2.becomes("SECOND Ready");
         pair.bothStopped();
         Clusters.apply(pair.nodes(), cluster);
     }

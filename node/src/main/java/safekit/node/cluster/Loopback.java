@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import safekit.core.config.Finding;
 import safekit.core.config.Findings;
 import safekit.core.config.HostAddress;
@@ -52,24 +53,25 @@ public final class Loopback {
     }
 
     /**
-     * Fails when this node's name leads to the loopback address now, and the other nodes of the lan
-     * are elsewhere. /etc/hosts may have changed since the cluster was checked.
+     * Says that this node's name leads to the loopback address now, although other nodes of the lan
+     * are elsewhere; else null. /etc/hosts may have changed since the cluster was checked.
      */
-    public static void refuse(Lan lan, String ownName) throws IOException {
+    public static @Nullable String obstacle(Lan lan, String ownName) throws IOException {
         Node own = lan.node(ownName);
         if (own == null || !isLoopback(own.ownAddress())) {
-            return;
+            return null;
         }
         for (Node other : lan.nodes()) {
             if (!other.name().equals(ownName) && !isLoopback(other.address())) {
-                throw new IOException(
-                        "%s cannot be reached by %s: %s"
-                                .formatted(
-                                        ownName,
-                                        other.name(),
-                                        sentence(own.ownAddress().host(), HOSTS)));
+                return "%s cannot be reached by %s: %s. Give the name its address in the lan '%s'"
+                        .formatted(
+                                ownName,
+                                other.name(),
+                                sentence(own.ownAddress().host(), HOSTS),
+                                lan.name());
             }
         }
+        return null;
     }
 
     /** Says where the name gets its loopback address from. */

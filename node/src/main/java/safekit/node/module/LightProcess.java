@@ -66,6 +66,8 @@ final class LightProcess implements ModuleProcess {
             Journal journal,
             Runnable reboot)
             throws IOException {
+        // Before anything is opened: the start may have to wait, and is tried again.
+        FarmSetup first = farm == null ? null : farm.in(0);
         this.home = home;
         loop = new ModuleLoop<>(PULSE_NANOS, home.name(), journal);
         parts =
@@ -79,7 +81,6 @@ final class LightProcess implements ModuleProcess {
                                 loop.raise(_ -> new Light.Event.Ended(task, success, detail)));
         this.farm = farm;
         differences = new DifferenceLog(parts::tellDifference);
-        FarmSetup first = farm == null ? null : farm.in(0);
         traffic = first == null ? null : FarmTraffic.start(first, new FromTraffic());
         if (traffic != null) {
             parts.missedOnlyIf(() -> !traffic.holdsBack());

@@ -73,6 +73,14 @@ public record ActiveCluster(ClusterConfig config, long id, @Nullable ClusterKey 
         }
     }
 
+    /** Fails with {@link NotYet} while the other nodes of the lan cannot reach this one. */
+    static void requireReachable(Lan lan, String own) throws IOException {
+        String obstacle = Loopback.obstacle(lan, own);
+        if (obstacle != null) {
+            throw new NotYet(obstacle);
+        }
+    }
+
     /**
      * Collects what the traffic of a farm module needs.
      *
@@ -92,7 +100,7 @@ public record ActiveCluster(ClusterConfig config, long id, @Nullable ClusterKey 
         for (LanReference reference : farm.lans()) {
             Lan lan = reference.in(applied.config());
             if (lan != null) {
-                Loopback.refuse(lan, own);
+                requireReachable(lan, own);
             }
         }
         return FarmSetup.of(

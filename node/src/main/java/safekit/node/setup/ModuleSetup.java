@@ -26,7 +26,6 @@ import safekit.core.mirror.Settings;
 import safekit.core.wire.ClusterKey;
 import safekit.core.wire.Header;
 import safekit.core.wire.Identity;
-import safekit.node.cluster.Loopback;
 import safekit.node.heartbeat.Route;
 import safekit.node.home.ModuleHome;
 import safekit.node.socket.HostNames;
@@ -62,7 +61,7 @@ public record ModuleSetup(
      *
      * @param nodeName when the cluster has no such node, as after another name, the addresses of
      *     this machine tell which node it is
-     * @throws NotYet while a name in cluster.xml has no address
+     * @throws NotYet while a name in cluster.xml has no address, or that of the loopback
      * @throws IOException with the reason when one of them cannot be used
      */
     public static ModuleSetup read(ModuleHome home, int moduleId, String nodeName)
@@ -223,7 +222,7 @@ public record ModuleSetup(
             Node other = node(heartbeat, cluster, peer);
             InetAddress remote = HostNames.reachable(other.address(), local);
             if (local.isLoopbackAddress() && !remote.isLoopbackAddress()) {
-                Loopback.refuse(lan(heartbeat, cluster), own);
+                ActiveCluster.requireReachable(lan(heartbeat, cluster), own);
             }
             routes.add(
                     new Route(
