@@ -107,7 +107,7 @@ final class Copying {
         }
         long mine = host.life();
         world.agenda.after(
-                host.draw().between(MILLI / 10, 2 * MILLI),
+                world.copyPauseNanos + host.draw().between(MILLI / 10, 2 * MILLI),
                 () -> host.sleeper().whenAwake(mine, () -> step(of)));
     }
 }

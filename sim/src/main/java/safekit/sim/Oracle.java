@@ -51,6 +51,9 @@ final class Oracle {
 
         private long safeSince;
 
+        /** Whether the other host may have lost the write while it was safe on one disk only. */
+        private boolean otherMayLack;
+
         /** One bit for each node on which a power cut may have taken the write. */
         int doubtful;
 
@@ -246,8 +249,8 @@ final class Oracle {
         boolean mayLack = tuple.standing() != Standing.SOLE && !tuple.boot().equals(CLEAN);
         for (int number = 1; number < writes.size(); number++) {
             Write write = writes.get(number);
-            if (!write.safe && (mayLack || !holds(host.disk.durable[write.block], number))) {
-                doubt(write, host);
+            if (mayLack || !holds(host.disk.durable[write.block], number)) {
+                mayLack(write, host);
             }
         }
     }
@@ -298,6 +301,9 @@ final class Oracle {
         for (int number = 1; number < writes.size(); number++) {
             Write write = writes.get(number);
             write.unsynced(host.index, then);
+            if (!write.safe && write.otherMayLack && write.safeOnlyOn == host.index) {
+                doubt(write, peer);
+            }
             write.forgotten |= write.node == host.index && write.acknowledgedAt > then;
             boolean here = holds(host.disk.memory[write.block], number);
             boolean there =
@@ -337,9 +343,15 @@ final class Oracle {
     /** This host may lack data that it had, because its process or its disk failed. */
     void mayLack(Host host) {
         for (int number = 1; number < writes.size(); number++) {
-            if (!writes.get(number).safe) {
-                doubt(writes.get(number), host);
-            }
+            mayLack(writes.get(number), host);
+        }
+    }
+
+    private static void mayLack(Write write, Host host) {
+        if (!write.safe) {
+            doubt(write, host);
+        } else if (write.safeOnlyOn == 1 - host.index) {
+            write.otherMayLack = true;
         }
     }
 
@@ -369,6 +381,7 @@ final class Oracle {
                     && holds(a.disk.durable[write.block], number)
                     && holds(b.disk.durable[write.block], number)) {
                 write.doubtful = 0;
+                write.otherMayLack = false;
                 write.safeOnlyOn = -1;
             }
         }
@@ -459,6 +472,8 @@ final class Oracle {
             broken("D3 two servers that hear each other");
         } else if (!world.replicated) {
             return; // Without data a node that hears nobody may serve.
+        } else if (older[0] || older[1]) {
+            return; // A disk that went back may say that its node was alone, and nobody objects.
         } else if (world.witness != 0 && forcedSince < 0) {
             broken("D3 two servers with a one-sided witness");
         } else if (!hearing && splitSince < 0 && forcedSince < 0 && world.bothAlone()) {

@@ -139,6 +139,11 @@ final class Scenario {
         world.network.streamCut[1] = true;
     }
 
+    /** From now on a copy pauses for so long after each few places. */
+    void copiesPause(long nanos) {
+        world.copyPauseNanos = nanos;
+    }
+
     /** Gives one host another key, so that each refuses what the other says. */
     void anotherKey(Host host) {
         host.key++;

@@ -37,8 +37,11 @@ final class Snapshots {
             boolean led =
                     switch (host.phase()) {
                         case PRIMARY, HANDING, LEAVING -> true;
-                        // Its changes go to a receiver that is about to hold everything.
-                        case ALONE -> !host.disk.tuple.offered().isEmpty();
+                        // Its changes go to a receiver, or will when that one is back.
+                        case ALONE ->
+                                host.inSession()
+                                        || !host.disk.tuple.offered().isEmpty()
+                                        || !world.peer(host).disk.tuple.consistent();
                         default -> false;
                     };
             last = new Snapshot(host, host.disk.content(), led, world.agenda.now());

@@ -60,6 +60,9 @@ final class World {
     /** Whether hosts go back to snapshots of their disks. */
     final boolean photographed;
 
+    /** A copy pauses for so much longer after each few places. */
+    long copyPauseNanos;
+
     /** The host that has announced the virtual addresses last: clients send to it. */
     int announcer = -1;
 

@@ -43,6 +43,30 @@ class OldDataScenarioTest {
         assertThat(found).isTrue();
     }
 
+    /** The receiver has a write then that no log of the sender names. */
+    @Test
+    void a_sender_that_goes_back_during_a_long_copy_compares_everything() {
+        for (int timing = 0; timing < TIMINGS / 4; timing++) {
+            var play = new Scenario(timing, List.of());
+            play.second().command(Command.stop);
+            play.until(() -> alone(play.prim()) && !play.second().hasProcess());
+            for (int place : new int[] {0, 1, 2, 3, 4, 5}) {
+                play.writes(play.prim(), place);
+            }
+            play.copiesPause(play.pulses(12));
+            play.start(play.second(), Command.start);
+            play.until(() -> play.traced().contains("copies SENDER_CHANGES"));
+            play.pass(play.pulses(1));
+            play.snapshots().make(play.prim());
+            play.prim().data.write(7);
+            play.pass(play.pulses(5));
+            assertThat(play.second().phase()).as("timing " + timing).isEqualTo(Phase.RECEIVING);
+            assertThat(play.snapshots().revert()).as("its age can be noticed").isTrue();
+            play.copiesPause(0);
+            assertThat(play.end()).as("timing " + timing).isEmpty();
+        }
+    }
+
     /** The snapshot is taken of a running pair. Much is written and synced afterwards. */
     private static boolean goesBack(Scenario play, boolean primary, int timing) {
         Host host = primary ? play.prim() : play.second();

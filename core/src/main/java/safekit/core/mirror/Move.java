@@ -64,6 +64,14 @@ final class Move {
         write(s.tuple);
     }
 
+    /** Writes to the disk how many steps the peer has made, if it has made another one. */
+    void rememberSteps() {
+        Tuple peer = peerTuple();
+        if (peer != null) {
+            persist(s.tuple.heard(peer.steps()));
+        }
+    }
+
     private void write(Tuple tuple) {
         boolean paired = s.session != 0 && tuple.consistent(); // A mixture is no step.
         Tuple peer = peerTuple();

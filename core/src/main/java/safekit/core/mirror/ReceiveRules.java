@@ -110,6 +110,8 @@ final class ReceiveRules {
         if (s.running - s.streamHeardAt > timeout || Silence.isFull(move)) {
             FlowRules.broken(move);
             LeaveRules.restart(move, "the sender is silent", Action.stopwait);
+        } else if (!s.tuple.consistent()) {
+            move.rememberSteps();
         }
     }
 }

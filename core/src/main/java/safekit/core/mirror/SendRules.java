@@ -130,6 +130,9 @@ final class SendRules {
         if (s.running - s.streamHeardAt > s.settings.timeoutNanos()) {
             FlowRules.broken(move);
             loseReceiver(move, "the stream is silent");
+        } else if (s.reintegration == MirrorState.Reintegration.COPYING && !move.deciding()) {
+            // New writes reach the receiver too, and a copy may take hours.
+            ServeRules.stepWhenDue(move);
         }
     }
 
