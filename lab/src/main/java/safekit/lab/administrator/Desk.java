@@ -172,19 +172,25 @@ final class Desk {
     }
 
     /**
-     * Restores the first cluster, configuration and key of a pair. The first node goes on serving
-     * if it can, because each start takes seconds of processor time.
+     * Restores the first cluster, configuration and key of a pair. It stops no more than it must,
+     * because each start takes seconds of processor time.
      */
     void clear() {
-        pair.node2().stop().becomes("STOP NotReady");
-        pair.node1().becomes("ALONE Ready");
-        firstCluster();
+        if (!appliedKeys(pair.node1()).getLast().isEmpty()) {
+            pair.node2().stop().becomes("STOP NotReady");
+            pair.node1().becomes("ALONE Ready");
+        }
+        Path cluster = pair.node1().safevar().resolve("cluster/cluster.xml");
+        if (text(pair.node1(), cluster).contains("node" + THIRD)) {
+            firstCluster();
+        }
         for (Node node : pair.nodes()) {
             write(userconfig(node), asDelivered);
             key(node, false);
-            if (!node.attempt("config").succeeded()) {
-                node.stop().becomes("STOP NotReady").order("config");
-            }
+        }
+        if (!pair.nodes().stream().allMatch(node -> node.attempt("config").succeeded())) {
+            pair.bothStopped();
+            pair.nodes().forEach(node -> node.order("config"));
         }
     }
 }
