@@ -137,7 +137,7 @@ class ObstaclesTest extends OnTwoNodes {
                 "$SAFE/safekit" stop -i start_prim
                 exit 1
                 """);
-        Outcome _ = node1.order("config").attempt("start");
+        node1.order("config").start();
         Outcome waited = node1.attempt("waitstart");
         node1.becomes("STOP NotReady");
         node1.sh("cp -p start_prim.kept " + SCRIPTS + "start_prim").orThrow();

@@ -35,6 +35,18 @@ class RefusedStartTest extends OnTwoNodes {
     }
 
     @Test
+    void prim_repeats_why_the_process_of_the_module_cannot_begin() {
+        pair.bothStopped();
+        String key = "safekit/private/modules/notes/conf/modulekey.dat";
+        node1.sh("echo 0123 >" + key).orThrow();
+        Outcome refused = node1.attempt("prim");
+        assertThat(refused.exit()).isEqualTo(1);
+        assertThat(refused.err()).contains("modulekey.dat", "until safekit stop -m notes");
+        node1.stop().becomes("STOP NotReady");
+        node1.sh("rm " + key).orThrow();
+    }
+
+    @Test
     void prim_does_not_wait_for_a_peer_that_says_nothing() {
         pair.paired();
         node2.stop().becomes("STOP NotReady");

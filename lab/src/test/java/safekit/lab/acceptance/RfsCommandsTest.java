@@ -124,7 +124,7 @@ class RfsCommandsTest extends OnTwoNodes {
     void a_secondary_without_the_backup_does_not_join_a_primary_that_waits_for_it() {
         pair.firstAlone();
         node1.order("rfssync", "external", "prim", "b3");
-        node2.attempt("start"); // It fails when the module stops before the command ends.
+        node2.start();
         node2.becomes("STOP NotReady")
                 .logged(
                         "External synchronization cannot be applied: the primary waits for the"

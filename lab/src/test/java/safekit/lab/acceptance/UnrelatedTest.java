@@ -27,7 +27,7 @@ class UnrelatedTest extends OnTwoNodes {
         pair.lab().heal();
 
         pair.mark();
-        node2.attempt("start"); // The command may have returned before the module ends.
+        node2.start();
         node2.logged("Action start called by root", IMPOSSIBLE, "Local state STOP NotReady")
                 .becomes("STOP NotReady");
         assertThat(node1.state()).isEqualTo("ALONE Ready");

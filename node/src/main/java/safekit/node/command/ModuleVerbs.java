@@ -126,7 +126,7 @@ public final class ModuleVerbs {
         StartMark.of(module).set();
         var decision = new StartDecision(supervisor, states, records);
         if (command == Command.start) {
-            decision.awaitBegin(name, answer);
+            decision.awaitBegin(name, mark, answer);
         } else {
             decided(module, command, decision, mark, answer);
         }

@@ -2,15 +2,13 @@ package safekit.node.command;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
-import safekit.core.message.LogLine;
-import safekit.core.message.Message;
 import safekit.core.mirror.Command;
 import safekit.core.mirror.Phase;
+import safekit.core.why.StartLog;
 import safekit.node.local.Answer;
 import safekit.node.local.CommandFailed;
 import safekit.node.store.LogEntry;
@@ -91,14 +89,22 @@ final class StartDecision {
     }
 
     /**
-     * Fails with the reason when the module ends right after its start. Longer starts are not
-     * waited for.
+     * Fails with the reason when the module ends before it has begun. Longer starts are not waited
+     * for.
+     *
+     * @param mark the last line of its log before it was started
      */
-    void awaitBegin(String module, Answer answer) throws IOException, CommandFailed {
+    void awaitBegin(String module, long mark, Answer answer) throws IOException, CommandFailed {
         long begun = System.nanoTime();
         while (!answer.isAbandoned() && System.nanoTime() - begun < TO_ANSWER.toNanos()) {
             if (!supervisor.running().contains(module)) {
-                throw new CommandFailed(new Endings(records).sentence(module, "did not start"));
+                StartLog log = logAfter(module, mark);
+                if (!log.hasDecided()) {
+                    throw new CommandFailed(ended(module, "did not start", log));
+                }
+                // It was only too quick to be seen, and the exit code must not depend on that.
+                answer.error(ended(module, "has stopped again", log));
+                return;
             }
             ModuleStates.SignOfLife pulse = states.pulse(module);
             boolean begins =
@@ -125,40 +131,38 @@ final class StartDecision {
     /** Fails with the reason in the module's log. Returns when the log does not have it yet. */
     private void refused(String module, Command command, long mark, boolean runs)
             throws CommandFailed {
-        List<LogLine> lines =
-                records.logAfter(module, mark, true).stream().map(LogEntry::line).toList();
-        String why = why(lines);
+        StartLog log = logAfter(module, mark);
+        String why = log.refusal();
         if (why != null) {
             boolean noPrimary = why.contains("second refused: the peer is");
             throw new CommandFailed(noPrimary ? why + "\n" + startOther(module) : why);
         }
         if (!runs) {
-            throw new CommandFailed(
-                    new Endings(records)
-                            .sentence(module, "ended before %s was decided".formatted(command)));
+            String what = "ended before %s was decided".formatted(command);
+            throw new CommandFailed(ended(module, what, log));
         }
+    }
+
+    private StartLog logAfter(String module, long mark) {
+        return new StartLog(
+                records.logAfter(module, mark, true).stream().map(LogEntry::line).toList());
+    }
+
+    /**
+     * Says why the module has ended. The last words of its process come first, because safeadmin
+     * knows only the exit code.
+     */
+    private String ended(String module, String what, StartLog log) {
+        String lastWords = log.lastWords();
+        return lastWords == null
+                ? new Endings(records).sentence(module, what)
+                : "the module %1$s %2$s: %3$s\nsafeadmin tries again until safekit stop -m %1$s"
+                        .formatted(module, what, lastWords);
     }
 
     private String startOther(String module) {
         return "Start %2$s first: there safekit start -m %1$s, then here safekit second -m %1$s"
                 .formatted(module, supervisor.settings().peer(module));
-    }
-
-    /** Finds the reason and the advice in the lines; null while they are not there. */
-    private static @Nullable String why(List<LogLine> lines) {
-        List<String> said =
-                lines.stream().filter(StartDecision::isReason).map(LogLine::text).toList();
-        return said.isEmpty() ? null : String.join("\n", said);
-    }
-
-    private static boolean isReason(LogLine line) {
-        return line.key() == Message.DATA_INCONSISTENT.key()
-                || line.key() == Message.HINT_PRIMFORCE.key()
-                || line.key() == Message.SYNCHRONIZATION_IMPOSSIBLE.key()
-                || line.key() == Message.EXTERNAL_IMPOSSIBLE.key()
-                || line.key() == Message.HINT_EXTERNAL.key()
-                || (line.key() == Message.PRINT_EVENT.key()
-                        && line.text().matches("(prim|second) refused: (?s:.*)"));
     }
 
     private static String waiting(

@@ -2,6 +2,7 @@ package safekit.node.report;
 
 import safekit.core.message.Level;
 import safekit.core.message.LogLine;
+import safekit.core.why.StartLog;
 import safekit.node.store.Dates;
 import safekit.node.store.ModuleLog;
 
@@ -136,7 +137,7 @@ public final class Journal {
 
     /** Writes an error that ends the process, and waits until it is in the file. */
     public void lastWords(String text, long patienceMillis) {
-        log.write(new LogLine(Level.C, "heart", 0, text), 0);
+        log.write(StartLog.lastWords(text), 0);
         boolean _ = log.flush(patienceMillis);
     }
 
