@@ -87,4 +87,13 @@ class ProgramCopyTest {
                                 + "/var/program")
                 .endsWith("\n" + directory + "/safe/private/jre/bin/java\n");
     }
+
+    @Test
+    void a_copy_that_does_not_reach_the_disk_is_not_used() throws Exception {
+        program("sync", "#!/bin/sh\necho 'sync: Input/output error' >&2\nexit 1\n");
+        assertThat(run(""))
+                .startsWith("sync: Input/output error\nThe program could not be copied to ")
+                .endsWith("\n" + directory + "/safe/private/jre/bin/java\n");
+        assertThat(directory.resolve("var/program")).isEmptyDirectory();
+    }
 }
