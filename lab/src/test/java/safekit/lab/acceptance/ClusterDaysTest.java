@@ -56,6 +56,8 @@ class ClusterDaysTest {
         node2 = nodes.get(1);
         node3 = nodes.get(2);
         type(join(node2));
+        // As Notepad saves it: UTF-16, with the line ends of Windows.
+        type("sed 's/$/\\r/' %1$s | iconv -t UTF-16 >saved && mv saved %1$s".formatted(XML));
         type(join(node3));
         // A node that is only busy must not count as off.
         type("sed -i 's#<lans#& mlost_count=\"50\" slost_count=\"50\"#' " + XML);

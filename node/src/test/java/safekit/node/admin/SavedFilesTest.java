@@ -78,6 +78,19 @@ class SavedFilesTest {
         }
     }
 
+    @Test
+    void init_asks_the_questions_of_the_clean_template() throws IOException {
+        Path clean = TestNode.ROOT.resolve("packaging/templates/mirror/conf/userconfig.xml");
+        Path conf = Files.createDirectories(directory.resolve("template/conf"));
+        Path archive = directory.resolve("template.safe");
+        for (var each : saved(Files.readString(clean)).entrySet()) {
+            Files.write(conf.resolve("userconfig.xml"), each.getValue());
+            TestNode.pack(directory.resolve("template"), archive);
+            TestNode.Result result = node.run("init", "check=on", "module=new", "file=" + archive);
+            assertThat(result.out()).as("%s: %s", each.getKey(), result).startsWith("ip\n");
+        }
+    }
+
     private String refusal(byte[] userconfig) throws IOException {
         Files.write(mirror.userconfig(), userconfig);
         TestNode.Result result = node.run("confcheck", MODULE);
