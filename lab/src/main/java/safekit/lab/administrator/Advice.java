@@ -20,6 +20,9 @@ final class Advice {
             Pattern.compile(
                     "safekit (state|log|why|wait\\w+|confinfo|quarantine|cluster state)\\b.*");
 
+    private static final Pattern STOP_FIRST =
+            Pattern.compile("stop it first with (safekit stop -m \\S+)");
+
     private Advice() {}
 
     /**
@@ -36,11 +39,27 @@ final class Advice {
             for (Node node : nodes) {
                 boolean there = place == null ? node == asked : node.name().equals(place);
                 if (there && !LOOKS.matcher(command).matches()) {
-                    Outcome answer = node.safekit(command.substring(8).split(" +", -1));
-                    typed.add("   " + node.name() + ": " + command + " -> " + answer.exit());
+                    carryOut(node, command, typed);
                 }
             }
         }
         return typed;
+    }
+
+    /** Types a command. When its refusal asks for a stop first, the module is stopped for it. */
+    private static void carryOut(Node node, String command, List<String> typed) {
+        Matcher stop = STOP_FIRST.matcher(type(node, command, typed).err());
+        if (stop.find()) {
+            Outcome _ = type(node, stop.group(1), typed);
+            node.becomes("STOP NotReady");
+            Outcome _ = type(node, command, typed);
+            Outcome _ = type(node, stop.group(1).replace(" stop ", " start "), typed);
+        }
+    }
+
+    private static Outcome type(Node node, String command, List<String> typed) {
+        Outcome answer = node.safekit(command.substring("safekit ".length()).split(" +", -1));
+        typed.add("   " + node.name() + ": " + command + " -> " + answer.exit());
+        return answer;
     }
 }
