@@ -49,34 +49,29 @@ final class ActiveTree {
     void swapBack() throws IOException {
         if (Files.exists(old)) {
             FileTree.exchange(old, active);
-            Files.move(old, draft, StandardCopyOption.ATOMIC_MOVE);
-            FileTree.delete(draft);
+            keep(old);
         } else {
             FileTree.delete(active);
         }
         DurableFile.syncDirectory(FileTree.parent(active));
     }
 
+    /** Makes the swap final. */
+    void commit() throws IOException {
+        keep(old);
+    }
+
     /**
-     * Makes the swap final. While the module runs, the former directory stays: programs that the
-     * module started use files in it.
-     *
-     * @param running whether the module runs
+     * Puts a directory aside until {@link #forget}. However short it was active, a script may have
+     * begun in it, and many programs do not start when their working directory is deleted.
      */
-    void commit(boolean running) throws IOException {
-        if (!running) {
-            if (Files.exists(old)) {
-                // Renamed first: after a crash a part of it would become active again.
-                Files.move(old, draft, StandardCopyOption.ATOMIC_MOVE);
-            }
-            FileTree.delete(draft);
-            forget();
-        } else if (Files.exists(old)) {
+    private void keep(Path directory) throws IOException {
+        if (Files.exists(directory)) {
             int number = 1;
             while (Files.exists(used(number))) {
                 number++;
             }
-            Files.move(old, used(number), StandardCopyOption.ATOMIC_MOVE);
+            Files.move(directory, used(number), StandardCopyOption.ATOMIC_MOVE);
         }
     }
 
@@ -93,7 +88,7 @@ final class ActiveTree {
 
     /** Undoes a swap that was interrupted by a crash. */
     void recover() throws IOException {
-        FileTree.delete(draft);
+        keep(draft); // In the middle of a swap the former configuration has this name.
         if (Files.exists(old)) {
             swapBack();
         }

@@ -90,11 +90,15 @@ public final class Configuration {
             user.reconfigure();
             taken = true;
         } finally {
-            if (!taken) {
+            if (taken) {
+                tree.commit();
+            } else {
                 tree.swapBack();
             }
+            if (user.equals(User.NOBODY)) {
+                tree.forget();
+            }
         }
-        tree.commit(!user.equals(User.NOBODY));
     }
 
     /** Checks the configuration that administrators edit and returns it. Changes nothing. */
