@@ -116,6 +116,12 @@ class CommandLineTest extends OnTwoNodes {
     }
 
     @Test
+    void a_command_works_in_a_directory_that_is_gone() {
+        String line = "mkdir gone && cd gone && rmdir ../gone && %s/safekit module list";
+        assertThat(node1.sh(line.formatted(node1.safe())).orThrow().out()).contains("notes");
+    }
+
+    @Test
     void resources_and_lines_are_written_and_read() {
         pair.bothStopped();
         node1.order("set", "-r", "custom.test", "-v", "down");
