@@ -103,10 +103,12 @@ public final class Days implements AutoCloseable {
 
     /** Makes the nodes a pair with the first configuration. */
     private void begin() {
+        // The roles come first: a swap is given up when the stream moves to another lan meanwhile.
+        pair.paired();
         if (changed) {
             desk.clear();
+            pair.paired();
         }
-        pair.paired();
     }
 
     private void open() {

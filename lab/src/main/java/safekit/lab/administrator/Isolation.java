@@ -12,7 +12,12 @@ import safekit.lab.observe.Watch.Served;
 final class Isolation {
     private static final long NOT_YET = Long.MAX_VALUE / 2;
 
-    private record Time(long from, long connected, long understood) {}
+    private record Time(long from, long connected, long understood, boolean restarted) {
+        /** Until when two servers may begin. */
+        long open() {
+            return restarted ? understood : connected;
+        }
+    }
 
     private final List<Time> times = new ArrayList<>();
 
@@ -22,7 +27,7 @@ final class Isolation {
      */
     void apart(long nanos) {
         if (times.isEmpty() || times.getLast().connected() != NOT_YET) {
-            times.add(new Time(nanos, NOT_YET, NOT_YET));
+            times.add(new Time(nanos, NOT_YET, NOT_YET, false));
         }
     }
 
@@ -34,7 +39,19 @@ final class Isolation {
                         new Time(
                                 time.from(),
                                 Math.min(time.connected(), nanos),
-                                Math.min(time.understood(), understood)));
+                                Math.min(time.understood(), understood),
+                                time.restarted()));
+    }
+
+    /**
+     * Must be called when the application of one of two servers is restarted. The node keeps its
+     * role, so the two that are seen afterwards are no new ones.
+     */
+    void restartsOneOfTwo() {
+        if (!times.isEmpty()) {
+            Time last = times.removeLast();
+            times.add(new Time(last.from(), last.connected(), last.understood(), true));
+        }
     }
 
     /**
@@ -78,7 +95,7 @@ final class Isolation {
     /** For an overlap that began at this moment: from when on it is an error. */
     private long excusedUntil(long from, Duration hearing) {
         return times.stream()
-                .filter(time -> time.from() <= from && from <= time.connected() + hearing.toNanos())
+                .filter(time -> time.from() <= from && from <= time.open() + hearing.toNanos())
                 .mapToLong(time -> time.understood() + hearing.toNanos())
                 .max()
                 .orElse(from);

@@ -134,6 +134,10 @@ final class Trial {
         if (administrator.separatesMeanwhile(act)) {
             separated();
         }
+        if (act.kind() == Act.Kind.RESTART
+                && states().stream().allMatch(state -> state.startsWith("ALONE"))) {
+            isolation.restartsOneOfTwo();
+        }
         String answer = administrator.does(act);
         if (act.kind().disturbs()) {
             disturbed = System.nanoTime();
@@ -165,8 +169,9 @@ final class Trial {
                 HEARING,
                 () -> watch.serversSince(since).contains(name));
         Duration most = timeout.multipliedBy(3);
+        // A node that hears nobody may have drawn the client to itself, and may have stopped since.
         holds(
-                outage.compareTo(most) < 0,
+                apartSince >= 0 || outage.compareTo(most) < 0,
                 "no answer for %d ms after %s".formatted(outage.toMillis(), act));
     }
 

@@ -7,13 +7,15 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,6 +30,10 @@ import safekit.lab.product.NotesModule;
 class AdministratorTest {
     private static final long SEED = Long.getLong("admin.seed", 1);
     private static final int DAYS = Integer.getInteger("admin.days", 1);
+
+    /** The seeds of the days, when they are not the next ones from {@link #SEED} on. */
+    private static final String ONLY = System.getProperty("admin.only", "");
+
     private static final int LENGTH = Integer.getInteger("admin.length", 8);
 
     /** The numbers of the acts to do; empty for all. */
@@ -37,21 +43,22 @@ class AdministratorTest {
     private static final int ATTEMPTS = Integer.getInteger("admin.attempts", 0);
 
     /** How many pairs of hosts have their days side by side. Most of a day is waiting. */
-    private static final int PAIRS = Math.min(DAYS, Integer.getInteger("admin.pairs", 1));
+    private static final int PAIRS = Integer.getInteger("admin.pairs", 1);
 
     /** With two heartbeats a second: more would take the processors from the other pairs. */
     private static final NotesModule MODULE = NotesModule.quick().withPulses(6);
 
-    private final AtomicLong next = new AtomicLong(SEED);
+    private final Queue<Long> seeds = new ConcurrentLinkedQueue<>(seeds());
 
     @Test
     @Timeout(value = 3, unit = TimeUnit.DAYS)
     void no_order_of_ordinary_acts_stops_the_service()
             throws InterruptedException, ExecutionException {
         var violations = new ArrayList<String>();
-        try (var threads = Executors.newFixedThreadPool(PAIRS)) {
+        int pairs = Math.min(PAIRS, seeds.size());
+        try (var threads = Executors.newFixedThreadPool(pairs)) {
             Callable<List<String>> pair = this::daysOnOnePair;
-            for (var result : threads.invokeAll(Collections.nCopies(PAIRS, pair))) {
+            for (var result : threads.invokeAll(Collections.nCopies(pairs, pair))) {
                 violations.addAll(result.get());
             }
         }
@@ -62,9 +69,7 @@ class AdministratorTest {
     private List<String> daysOnOnePair() {
         var violations = new ArrayList<String>();
         try (var days = new Days(MODULE, ATTEMPTS)) {
-            for (long seed = next.getAndIncrement();
-                    seed < SEED + DAYS;
-                    seed = next.getAndIncrement()) {
+            for (Long seed = seeds.poll(); seed != null; seed = seeds.poll()) {
                 Optional<String> violation =
                         ACTS.isEmpty() ? days.day(seed, LENGTH) : days.day(seed, chosenActs());
                 violation.ifPresent(violations::add);
@@ -72,6 +77,12 @@ class AdministratorTest {
             }
         }
         return violations;
+    }
+
+    private static List<Long> seeds() {
+        return ONLY.isEmpty()
+                ? LongStream.range(SEED, SEED + DAYS).boxed().toList()
+                : Arrays.stream(ONLY.split(",", -1)).map(Long::valueOf).toList();
     }
 
     private static Set<Integer> chosenActs() {

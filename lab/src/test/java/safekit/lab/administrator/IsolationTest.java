@@ -35,4 +35,13 @@ class IsolationTest {
         assertThat(wrong(cutAndHealed(true), 150, 600)).isEqualTo(90);
         assertThat(wrong(cutAndHealed(true), 300, 400)).isEqualTo(100);
     }
+
+    @Test
+    void with_different_keys_an_application_that_is_restarted_may_go_on() {
+        Isolation isolation = cutAndHealed(true);
+        isolation.restartsOneOfTwo();
+        assertThat(wrong(isolation, 300, 400)).isZero();
+        assertThat(wrong(isolation, 300, 600)).isEqualTo(90);
+        assertThat(wrong(isolation, 600, 700)).isEqualTo(100);
+    }
 }
