@@ -117,8 +117,9 @@ class CommandLineTest extends OnTwoNodes {
 
     @Test
     void a_command_works_in_a_directory_that_is_gone() {
-        String line = "mkdir gone && cd gone && rmdir ../gone && %s/safekit module list";
-        assertThat(node1.sh(line.formatted(node1.safe())).orThrow().out()).contains("notes");
+        String gone = "mkdir gone && cd gone && rmdir ../gone && ";
+        Outcome listed = node1.sh(gone + node1.safe() + "/safekit module list");
+        assertThat(listed.orThrow().out()).contains("notes");
     }
 
     @Test
