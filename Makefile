@@ -12,12 +12,13 @@ ROUNDS := 100
 # Java compiles for speed here, as it does in use.
 LONG_LAB := mvn -B -pl lab test -Pacceptance -Dlab.java.options=
 
-.PHONY: help test prepare-demo prepare-test prepare-packages unit check formatted format sim dist packages check-packages test-packages try-packages lab demo bench soak days classes clean
+.PHONY: help test prepare-demo prepare-test prepare-packages unit check formatted lint format sim dist packages check-packages test-packages try-packages lab demo bench soak days classes clean
 
 help:
 	@echo "make test     all tests: unit, then lab"
 	@echo "make unit     unit and property tests, simulation, file system, network"
 	@echo "make check    format, lint and the fast tests: before each commit"
+	@echo "make lint     compiles sources and tests with Error Prone and NullAway"
 	@echo "make format   formats the sources"
 	@echo "make dist     builds target/safekit, a relocatable installation"
 	@echo "make packages builds a .deb and an .rpm in target/packages"
@@ -28,7 +29,7 @@ help:
 	@echo "make demo     a failover on two hosts, then a farm of three: ARGS=--exit to end by itself"
 	@echo "make bench    figures and their baselines: AREA=failover, farm, footprint, replication, resync, sim; QUICK=1"
 	@echo "make soak     what CI runs small at its full size, hours: SEEDS=200000 DAYS=500 ROUNDS=100 OPERATIONS=1000000"
-	@echo "make days     days of a random administrator, a part of soak: DAYS=500 from SEED=1 on PAIRS=10"
+	@echo "make days     days of a random administrator, a part of soak: DAYS=500 from SEED=1 on PAIRS=10, or ONLY=7,9"
 	@echo "make sim      simulation: SEEDS=100000, or SEED=7 to replay one with its trace, STEPS=3,8 of it"
 
 test: prepare-test unit lab
@@ -44,7 +45,10 @@ unit:
 formatted:
 	JAVA_HOME=$(JDK25) $(MVN) spotless:check
 
-check: formatted
+lint:
+	$(SIDE_BY_SIDE) -Plint test-compile
+
+check: formatted lint
 	$(SIDE_BY_SIDE) -q test -Dsim.seeds=200
 
 format:
@@ -122,7 +126,7 @@ soak: prepare-test $(BUILT)
 # Processes live for seconds here, so Java compiles as in `make lab`.
 days: prepare-test $(BUILT)
 	mvn -B -pl lab test -Pacceptance -Dtest=AdministratorTest -Dadmin.length=30 \
-	    -Dadmin.seed=$(or $(SEED),1) -Dadmin.days=$(or $(DAYS),500) \
+	    -Dadmin.seed=$(or $(SEED),1) -Dadmin.days=$(or $(DAYS),500) -Dadmin.only=$(ONLY) \
 	    -Dadmin.pairs=$(or $(PAIRS),10) -Dadmin.attempts=$(or $(ATTEMPTS),60)
 
 classes:
