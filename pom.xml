@@ -33,7 +33,7 @@
     <spotless.version>3.2.1</spotless.version>
     <google-java-format.version>1.35.0</google-java-format.version>
     <!-- The directory of each part for what is built. -->
-    <output>target</output>
+    <part.output>target</part.output>
     <!-- Words given to the test JVM, so that a test part can add its own. -->
     <test.jvm.arguments/>
     <!-- Most tests end before Java's slower second compiler has paid off. Parts that compute say 4. -->
@@ -92,7 +92,7 @@
   </dependencies>
 
   <build>
-    <directory>${project.basedir}/${output}</directory>
+    <directory>${project.basedir}/${part.output}</directory>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -189,7 +189,7 @@
     <profile>
       <id>lint</id>
       <properties>
-        <output>target/lint</output>
+        <part.output>target/lint</part.output>
       </properties>
       <build>
         <plugins>

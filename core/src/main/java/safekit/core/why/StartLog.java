@@ -32,7 +32,7 @@ public record StartLog(List<LogLine> lines) {
         return said.isEmpty() ? null : String.join("\n", said);
     }
 
-    /** Whether a mirror got as far as deciding on its role, whatever came of it. */
+    /** Whether the module got as far as deciding on its role, whatever came of it. */
     public boolean hasDecided() {
         return refusal() != null || lines.stream().anyMatch(StartLog::startsApplication);
     }
@@ -48,6 +48,6 @@ public record StartLog(List<LogLine> lines) {
     }
 
     private static boolean startsApplication(LogLine line) {
-        return line.level() == Level.S && line.text().matches("Script start_prim( .*)?");
+        return line.level() == Level.S && line.text().matches("Script start_(prim|both)( .*)?");
     }
 }

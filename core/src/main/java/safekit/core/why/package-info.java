@@ -1,6 +1,7 @@
 /**
  * Answers {@code safekit why}: what led to a state of a module, in plain sentences. Lines of the
  * module log that follow from one cause have the same number. {@link safekit.core.why.Chain} puts
- * them together, and {@code Sentences} words them.
+ * them together, and {@code Sentences} words them. {@link safekit.core.why.Ending} and {@link
+ * safekit.core.why.StartLog} find the one reason that a command tells when a module has stopped.
  */
 package safekit.core.why;

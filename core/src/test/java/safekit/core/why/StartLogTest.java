@@ -36,6 +36,6 @@ class StartLogTest {
     @Test
     void a_module_that_starts_its_application_has_decided() {
         assertThat(of(Message.SCRIPT_LOGGED.line("start_prim", "a.ulog")).hasDecided()).isTrue();
-        assertThat(of(Message.SCRIPT_NOT_LOGGED.line("start_prim")).hasDecided()).isTrue();
+        assertThat(of(Message.SCRIPT_NOT_LOGGED.line("start_both")).hasDecided()).isTrue();
     }
 }

@@ -19,6 +19,13 @@ public final class OpenPaths {
                 .toList();
     }
 
+    /** Whether the working directory of any process is this one or lies below it. */
+    public static boolean isWorkedIn(Path directory) throws IOException {
+        Path real = directory.toRealPath();
+        return ProcessTable.read().processes().stream()
+                .anyMatch(process -> leadsBelow(Path.of("/proc/" + process.id(), "cwd"), real));
+    }
+
     /** Whether the process has something open there; one that has just ended has not. */
     private static boolean uses(long process, Path directory) {
         Path open = Path.of("/proc", Long.toString(process), "fd");

@@ -97,13 +97,7 @@ final class StartDecision {
     void awaitBegin(String module, long mark, Answer answer) throws IOException, CommandFailed {
         long begun = System.nanoTime();
         while (!answer.isAbandoned() && System.nanoTime() - begun < TO_ANSWER.toNanos()) {
-            if (!supervisor.running().contains(module)) {
-                StartLog log = logAfter(module, mark);
-                if (!log.hasDecided()) {
-                    throw new CommandFailed(ended(module, "did not start", log));
-                }
-                // It was only too quick to be seen, and the exit code must not depend on that.
-                answer.error(ended(module, "has stopped again", log));
+            if (!supervisor.runs(module) && hasEnded(module, mark, answer)) {
                 return;
             }
             ModuleStates.SignOfLife pulse = states.pulse(module);
@@ -118,6 +112,24 @@ final class StartDecision {
             }
             LockSupport.parkNanos(POLL.toNanos());
         }
+    }
+
+    /**
+     * Looks at a module without a process. Fails when it never began. Returns false when its
+     * process died without a word, because safeadmin starts the next one at once.
+     */
+    private boolean hasEnded(String module, long mark, Answer answer) throws CommandFailed {
+        boolean restarts = supervisor.running().contains(module);
+        StartLog log = logAfter(module, mark);
+        if (restarts && log.lastWords() == null) {
+            return false;
+        }
+        if (!log.hasDecided()) {
+            throw new CommandFailed(ended(module, "did not start", log));
+        }
+        // It was only too quick to be seen, and the exit code must not depend on that.
+        answer.error(ended(module, "has stopped again", log));
+        return true;
     }
 
     private static boolean isDecided(@Nullable Phase phase) {

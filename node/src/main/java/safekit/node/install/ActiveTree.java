@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import safekit.linux.process.OpenPaths;
 import safekit.node.disk.DurableFile;
 import safekit.node.disk.FileTree;
 import safekit.node.home.ModuleHome;
@@ -49,7 +50,8 @@ final class ActiveTree {
     void swapBack() throws IOException {
         if (Files.exists(old)) {
             FileTree.exchange(old, active);
-            keep(old);
+            Files.move(old, draft, StandardCopyOption.ATOMIC_MOVE);
+            dropDraft();
         } else {
             FileTree.delete(active);
         }
@@ -58,21 +60,31 @@ final class ActiveTree {
 
     /** Makes the swap final. */
     void commit() throws IOException {
-        keep(old);
+        if (Files.exists(old)) {
+            keep(old);
+            DurableFile.syncDirectory(FileTree.parent(active));
+        }
     }
 
     /**
-     * Puts a directory aside until {@link #forget}. However short it was active, a script may have
-     * begun in it, and many programs do not start when their working directory is deleted.
+     * Deletes the draft, unless a script began in it during the moment in which it was active: many
+     * programs do not start when their working directory is gone.
      */
-    private void keep(Path directory) throws IOException {
-        if (Files.exists(directory)) {
-            int number = 1;
-            while (Files.exists(used(number))) {
-                number++;
-            }
-            Files.move(directory, used(number), StandardCopyOption.ATOMIC_MOVE);
+    private void dropDraft() throws IOException {
+        if (Files.exists(draft) && OpenPaths.isWorkedIn(draft)) {
+            keep(draft);
+        } else {
+            FileTree.delete(draft);
         }
+    }
+
+    /** Puts a directory aside until {@link #forget}, for the programs that were started in it. */
+    private void keep(Path directory) throws IOException {
+        int number = 1;
+        while (Files.exists(used(number))) {
+            number++;
+        }
+        Files.move(directory, used(number), StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Deletes the former directories, because nothing runs any more that was started in them. */
@@ -88,7 +100,7 @@ final class ActiveTree {
 
     /** Undoes a swap that was interrupted by a crash. */
     void recover() throws IOException {
-        keep(draft); // In the middle of a swap the former configuration has this name.
+        dropDraft(); // In the middle of a swap the former configuration has this name.
         if (Files.exists(old)) {
             swapBack();
         }

@@ -56,6 +56,14 @@ class ActiveTreeTest {
     }
 
     @Test
+    void refused_configurations_that_nobody_uses_do_not_pile_up() throws IOException {
+        Files.writeString(tree.draft().resolve("name"), "second");
+        tree.swap();
+        tree.swapBack();
+        assertThat(FileTree.parent(module.active()).toFile().list()).containsExactly("db");
+    }
+
+    @Test
     void the_former_configuration_stays_when_safeadmin_dies_in_the_middle_of_a_swap()
             throws IOException {
         Process script = script();
