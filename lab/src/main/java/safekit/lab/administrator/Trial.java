@@ -164,11 +164,11 @@ final class Trial {
     private void wentOn(int server, Duration outage, Act act, Watch watch) {
         String name = pair.nodes().get(server).name();
         long since = System.nanoTime();
+        Duration most = timeout.multipliedBy(3);
         Await.until(
                 name + " serves after " + act,
-                HEARING,
+                most,
                 () -> watch.serversSince(since).contains(name));
-        Duration most = timeout.multipliedBy(3);
         // A node that hears nobody may have drawn the client to itself, and may have stopped since.
         holds(
                 apartSince >= 0 || outage.compareTo(most) < 0,
