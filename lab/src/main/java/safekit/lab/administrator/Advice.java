@@ -48,7 +48,8 @@ final class Advice {
 
     /** Types a command. When its refusal asks for a stop first, the module is stopped for it. */
     private static void carryOut(Node node, String command, List<String> typed) {
-        Matcher stop = STOP_FIRST.matcher(type(node, command, typed).err());
+        Outcome answer = type(node, command, typed);
+        Matcher stop = STOP_FIRST.matcher(answer.out() + answer.err());
         if (stop.find()) {
             Outcome _ = type(node, stop.group(1), typed);
             node.becomes("STOP NotReady");

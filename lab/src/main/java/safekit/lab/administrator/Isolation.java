@@ -12,14 +12,12 @@ import safekit.lab.observe.Watch.Served;
 final class Isolation {
     private static final long NOT_YET = Long.MAX_VALUE / 2;
 
-    private record Time(long from, long connected, long understood, boolean restarted) {
-        /** Until when two servers may begin. */
-        long open() {
-            return restarted ? understood : connected;
-        }
-    }
+    private record Time(long from, long connected, long understood) {}
+
+    private record Overlap(long from, long until) {}
 
     private final List<Time> times = new ArrayList<>();
+    private final List<Long> roleEnds = new ArrayList<>();
 
     /**
      * Must be called whenever the nodes may have lost or found each other. The time is that of
@@ -27,7 +25,7 @@ final class Isolation {
      */
     void apart(long nanos) {
         if (times.isEmpty() || times.getLast().connected() != NOT_YET) {
-            times.add(new Time(nanos, NOT_YET, NOT_YET, false));
+            times.add(new Time(nanos, NOT_YET, NOT_YET));
         }
     }
 
@@ -39,63 +37,63 @@ final class Isolation {
                         new Time(
                                 time.from(),
                                 Math.min(time.connected(), nanos),
-                                Math.min(time.understood(), understood),
-                                time.restarted()));
+                                Math.min(time.understood(), understood)));
+    }
+
+    /** Must be called before a node stops its module. Serving after that is a new beginning. */
+    void endsRole(long nanos) {
+        roleEnds.add(nanos);
     }
 
     /**
-     * Must be called when the application of one of two servers is restarted. The node keeps its
-     * role, so the two that are seen afterwards are no new ones.
-     */
-    void restartsOneOfTwo() {
-        if (!times.isEmpty()) {
-            Time last = times.removeLast();
-            times.add(new Time(last.from(), last.connected(), last.understood(), true));
-        }
-    }
-
-    /**
-     * How long two nodes served at once at most although they could hear each other.
+     * How long two nodes served at once at most although they could hear each other. While both
+     * keep their roles, a gap does not end a split brain: the application may have been restarted,
+     * or too busy to answer.
      *
      * @param hearing what they need to notice each other after an isolation
      */
     Duration longestOverlap(List<Served> served, Duration hearing) {
+        List<Overlap> overlaps = overlaps(served);
         long longest = 0;
-        for (Served one : served) {
-            for (Served other : served) {
-                if (one.host().compareTo(other.host()) < 0) {
-                    long from = Math.max(one.fromNanos(), other.fromNanos());
-                    long until = Math.min(one.untilNanos(), other.untilNanos());
-                    longest = Math.max(longest, until - excusedUntil(from, hearing));
-                }
-            }
+        for (Overlap one : overlaps) {
+            long excused =
+                    overlaps.stream()
+                            .filter(earlier -> goesOnIn(earlier, one))
+                            .mapToLong(earlier -> excusedUntil(earlier.from(), hearing))
+                            .reduce(one.from(), Math::max);
+            longest = Math.max(longest, one.until() - excused);
         }
         return Duration.ofNanos(longest);
     }
 
-    /** Whether two nodes served at once after this moment, connected or not. */
-    static boolean isSplit(List<Served> served, long after) {
-        return served.stream()
-                .anyMatch(
-                        one ->
-                                served.stream()
-                                        .anyMatch(
-                                                o ->
-                                                        !o.host().equals(one.host())
-                                                                && overlap(o, one) > after));
+    private boolean goesOnIn(Overlap earlier, Overlap later) {
+        return earlier.from() <= later.from()
+                && roleEnds.stream().noneMatch(end -> earlier.from() < end && end <= later.from());
     }
 
-    /** When the two ended to serve at once; 0 when they never did. */
-    private static long overlap(Served one, Served other) {
-        long from = Math.max(one.fromNanos(), other.fromNanos());
-        long until = Math.min(one.untilNanos(), other.untilNanos());
-        return until > from ? until : 0;
+    private static List<Overlap> overlaps(List<Served> served) {
+        var overlaps = new ArrayList<Overlap>();
+        for (Served one : served) {
+            for (Served other : served) {
+                long from = Math.max(one.fromNanos(), other.fromNanos());
+                long until = Math.min(one.untilNanos(), other.untilNanos());
+                if (one.host().compareTo(other.host()) < 0 && until > from) {
+                    overlaps.add(new Overlap(from, until));
+                }
+            }
+        }
+        return overlaps;
+    }
+
+    /** Whether two nodes served at once after this moment, connected or not. */
+    static boolean isSplit(List<Served> served, long after) {
+        return overlaps(served).stream().anyMatch(overlap -> overlap.until() > after);
     }
 
     /** For an overlap that began at this moment: from when on it is an error. */
     private long excusedUntil(long from, Duration hearing) {
         return times.stream()
-                .filter(time -> time.from() <= from && from <= time.open() + hearing.toNanos())
+                .filter(time -> time.from() <= from && from <= time.connected() + hearing.toNanos())
                 .mapToLong(time -> time.understood() + hearing.toNanos())
                 .max()
                 .orElse(from);

@@ -6,6 +6,7 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import safekit.lab.host.Await;
@@ -36,6 +37,14 @@ final class Trial {
 
     /** How often the client writes and the watch looks. Many days run side by side. */
     private static final Duration PACE = Duration.ofMillis(200);
+
+    private static final Set<Act.Kind> ENDS_ROLE =
+            Set.of(
+                    Act.Kind.STOP,
+                    Act.Kind.STOPSTART,
+                    Act.Kind.RESTART_DAEMON,
+                    Act.Kind.REBOOT,
+                    Act.Kind.POWER_OFF);
 
     private final Pair pair;
     private final Desk desk;
@@ -134,9 +143,8 @@ final class Trial {
         if (administrator.separatesMeanwhile(act)) {
             separated();
         }
-        if (act.kind() == Act.Kind.RESTART
-                && states().stream().allMatch(state -> state.startsWith("ALONE"))) {
-            isolation.restartsOneOfTwo();
+        if (ENDS_ROLE.contains(act.kind())) {
+            isolation.endsRole(start);
         }
         String answer = administrator.does(act);
         if (act.kind().disturbs()) {

@@ -37,11 +37,15 @@ class IsolationTest {
     }
 
     @Test
-    void with_different_keys_an_application_that_is_restarted_may_go_on() {
+    void with_different_keys_they_may_go_on_after_a_gap_but_not_after_a_stop() {
+        var served =
+                List.of(
+                        new Served("node1", 0, 1_000),
+                        new Served("node2", 150, 250),
+                        new Served("node2", 300, 400));
         Isolation isolation = cutAndHealed(true);
-        isolation.restartsOneOfTwo();
-        assertThat(wrong(isolation, 300, 400)).isZero();
-        assertThat(wrong(isolation, 300, 600)).isEqualTo(90);
-        assertThat(wrong(isolation, 600, 700)).isEqualTo(100);
+        assertThat(isolation.longestOverlap(served, Duration.ofNanos(10))).isZero();
+        isolation.endsRole(240);
+        assertThat(isolation.longestOverlap(served, Duration.ofNanos(10)).toNanos()).isEqualTo(100);
     }
 }
