@@ -69,6 +69,9 @@ final class Postgres implements Database, AutoCloseable {
             rm -f $data/postmaster.pid
             settings="-c listen_addresses=* -c unix_socket_directories=/tmp -c autovacuum=off"
             settings="$settings -c checkpoint_timeout=30s -c max_wal_size=128MB"
+            # A recovery syncs each of a thousand files. On a slow disk that takes longer than the
+            # minute after which pg_ctl gives up; the test has a deadline of its own.
+            export PGCTLTIMEOUT=86400
             su postgres -c "$(which pg_ctl) -D $data -l /tmp/postgres.log -o '$settings' -w start" \\
               || "$SAFE/safekit" stop -i start_prim
             """;
@@ -101,6 +104,11 @@ final class Postgres implements Database, AutoCloseable {
     static void installOn(Node node) {
         node.script("start_prim", START);
         node.script("stop_prim", STOP);
+    }
+
+    /** The last steps that PostgreSQL has logged on this node, without the refused clients. */
+    static String lastStepsOn(Node node) {
+        return node.name() + ":\n" + node.sh("grep -a LOG: /tmp/postgres.log | tail -n 4").out();
     }
 
     /** Makes the tables and starts both loads. */

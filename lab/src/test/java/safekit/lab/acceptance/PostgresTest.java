@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -74,6 +75,13 @@ class PostgresTest extends OnTwoNodes {
             postgres.quiesce();
             postgres.nothingIsLost();
             pair.becomesEqual();
+        } catch (AssertionError failure) {
+            String steps =
+                    pair.nodes().stream()
+                            .filter(node -> node.host().isOn())
+                            .map(Postgres::lastStepsOn)
+                            .collect(Collectors.joining());
+            throw new AssertionError("PostgreSQL on " + steps + failure.getMessage(), failure);
         }
     }
 }
