@@ -31,6 +31,7 @@ final class Edge {
                 host.broadcast(beat);
                 host.stream().send(new Control.Pulse(beat));
             }
+            case Effect.TellRival(Beat beat) -> host.tellRival(beat);
             case Effect.SendControl(Control control) -> host.stream().send(control);
             case Effect.OpenStream _ -> host.stream().open();
             case Effect.CloseStream _ -> host.stream().close();

@@ -434,6 +434,18 @@ final class Host {
         }
     }
 
+    void tellRival(Beat beat) {
+        for (int lan = 0; lan < Network.LANS.size(); lan++) {
+            world.network.datagram(index, lan, () -> world.peer(this).rivalHeard(beat));
+        }
+    }
+
+    private void rivalHeard(Beat beat) {
+        if (runs()) {
+            raise(time -> new Event.RivalHeard(time, beat));
+        }
+    }
+
     private void datagram(int lan, Codec.Datagram heard, int sealedWith) {
         if (sealedWith == key) {
             datagram(lan, heard);

@@ -434,7 +434,6 @@ final class Oracle {
         boolean hearing =
                 !world.network.heartbeatsCut(0)
                         && !world.network.heartbeatsCut(1)
-                        && !world.keysDiffer()
                         && a.runs()
                         && b.runs();
         if (!hearing) {

@@ -102,6 +102,11 @@ final class Scenario {
         return world.hosts[index];
     }
 
+    /** The host that has announced the virtual addresses last. */
+    Host announcer() {
+        return world.hosts[world.announcer];
+    }
+
     long now() {
         return world.agenda.now();
     }

@@ -3,6 +3,7 @@ package safekit.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import safekit.core.mirror.Command;
 import safekit.core.mirror.Phase;
@@ -61,8 +62,63 @@ class OtherKeyScenarioTest {
 
     @Test
     void primforce_is_the_word_of_an_administrator_who_looked() {
-        assertThat(apart(new Scenario(1, List.of()), Command.primforce).second().serving())
-                .isTrue();
+        Scenario play = apart(new Scenario(1, List.of()), Command.primforce, 0);
+        play.until(() -> play.second().serving());
+        assertThat(play.second().serving()).isTrue();
+    }
+
+    @Test
+    void a_split_brain_ends_although_one_node_got_another_key_in_it() {
+        for (int timing = 0; timing < TIMINGS; timing++) {
+            Scenario play = split(new Scenario(timing, List.of()));
+            repairWithOtherKey(play, play.host(timing / 2 % 2));
+            assertThat(play.prim().serving()).as("timing " + timing).isTrue();
+            assertThat(play.second().serving()).as("timing " + timing).isFalse();
+            assertThat(play.announcer()).as("timing " + timing).isSameAs(play.prim());
+            assertThat(play.end()).as("timing " + timing).isEmpty();
+        }
+        Scenario without = split(new Scenario(1, List.of(SafetyRule.RIVALS_TELL_EACH_OTHER)));
+        repairWithOtherKey(without, without.second());
+        assertThat(without.end()).startsWith("D3");
+    }
+
+    @Test
+    void it_ends_without_replicated_directories_too() {
+        for (int timing = 0; timing < TIMINGS; timing++) {
+            Scenario play = split(Scenario.withoutData(timing, List.of()));
+            repairWithOtherKey(play, play.host(timing / 2 % 2));
+            assertThat(Stream.of(play.prim(), play.second()).filter(Host::serving))
+                    .as("timing " + timing)
+                    .containsExactly(play.announcer());
+            assertThat(play.end()).as("timing " + timing).isEmpty();
+        }
+    }
+
+    @Test
+    void clients_come_back_from_a_node_with_another_key_that_served_and_stopped_unheard() {
+        for (int timing = 0; timing < TIMINGS; timing++) {
+            Scenario play = split(new Scenario(timing, List.of()));
+            play.second().command(Command.stop);
+            play.until(() -> !play.second().hasProcess());
+            repairWithOtherKey(play, play.second());
+            assertThat(play.announcer()).as("timing " + timing).isSameAs(play.prim());
+        }
+    }
+
+    /** Cuts everything between the hosts until both serve. */
+    private static Scenario split(Scenario play) {
+        play.cutFrom(play.prim(), true);
+        play.cutFrom(play.second(), true);
+        play.pass(play.timeouts(4));
+        assertThat(List.of(play.prim().phase(), play.second().phase())).containsOnly(Phase.ALONE);
+        return play;
+    }
+
+    private static void repairWithOtherKey(Scenario play, Host changed) {
+        play.anotherKey(changed);
+        play.cutFrom(play.prim(), false);
+        play.cutFrom(play.second(), false);
+        play.pass(play.timeouts(4));
     }
 
     @Test

@@ -27,6 +27,7 @@ class RemovedRuleTest {
                 "PAUSED_PRIMARY_ASKS",
                 "REFUSED_IS_NO_SILENCE",
                 "REFUSED_SECONDARY_VOID",
+                "RIVALS_TELL_EACH_OTHER",
                 "PRIM_NEEDS_NEWEST_DATA",
                 "FORMER_PRIMARY_STAYS",
                 "SWAP_ENDS_WITH_SESSION",

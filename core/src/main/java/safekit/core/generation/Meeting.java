@@ -201,7 +201,8 @@ public record Meeting(Relation relation, Source source, Copy copy) {
         return strangers || !self.anchorHolds() || !peer.anchorHolds() || !haveCommonId(s, p);
     }
 
-    private static boolean haveCommonId(Tuple s, Tuple p) {
+    /** Whether the two nodes have ever held the same data, as far as they remember. */
+    public static boolean haveCommonId(Tuple s, Tuple p) {
         List<Long> mine = ids(s);
         for (long id : ids(p)) {
             if (mine.contains(id)) {

@@ -184,7 +184,8 @@ final class BeatRules {
         }
     }
 
-    private static void servingPeer(Move move, Beat beat) {
+    /** Both nodes serve, under different ids. */
+    static void servingPeer(Move move, Beat beat) {
         MirrorState s = move.s;
         boolean ahead =
                 beat.tuple().base() == s.tuple.id()

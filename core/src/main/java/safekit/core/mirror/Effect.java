@@ -19,6 +19,12 @@ public sealed interface Effect {
     /** Sends a heartbeat on all networks, and on the stream if there is one. */
     record SendBeat(Beat beat) implements Effect {}
 
+    /**
+     * Sends this status on all networks so that a peer with another key or cluster can read it, see
+     * {@link Event.RivalHeard}.
+     */
+    record TellRival(Beat beat) implements Effect {}
+
     /** Sends a message on the stream, behind everything that was sent before. */
     record SendControl(Control control) implements Effect {}
 

@@ -53,6 +53,12 @@ public sealed interface Event {
      */
     record BeatRefused(long now, String why) implements Event {}
 
+    /**
+     * The peer says that it serves and does not understand this node. The message came from the
+     * peer's own address, but no key vouches for it.
+     */
+    record RivalHeard(long now, Beat beat) implements Event {}
+
     /** The stream to the peer is connected. */
     record StreamUp(long now) implements Event {}
 

@@ -50,6 +50,7 @@ public final class Mirror {
             case Event.BeatHeard heard -> BeatRules.heard(move, heard.lan(), heard.beat());
             case Event.ControlHeard heard -> control(move, heard.control());
             case Event.BeatRefused refused -> RefusedRules.heard(move, refused.why());
+            case Event.RivalHeard heard -> RivalRules.heard(move, heard.beat());
             case Event.StreamUp _ -> StartRules.streamUp(move);
             case Event.StreamDown down -> streamDown(move, down.why());
             case Event.StreamHeard _ -> move.s.streamHeardAt = move.s.running;
@@ -83,6 +84,7 @@ public final class Mirror {
         if (pulse) {
             s.nextPulseAt = s.running + s.settings.pulseNanos();
             move.send(Verb.NONE, 0, s.peerIncarnation);
+            RivalRules.tell(move);
         }
         TaskRules.turn(move);
         switch (s.phase) {

@@ -68,6 +68,9 @@ public final class MirrorState implements Cloneable {
     /** When a heartbeat of the peer was last refused, and why; 0 = never. */
     long refusedAt;
 
+    /** When a peer that is not understood last said that it serves; 0 = never. */
+    long rivalHeardAt;
+
     String refusedWhy = "";
 
     /** The refusal that the log has told last; empty when the peer was understood since. */

@@ -18,6 +18,9 @@ final class RefusedRules {
 
     static void heard(Move move, String why) {
         MirrorState s = move.s;
+        if (s.servedUnheard && !lives(s)) {
+            ServeRules.announceAgain(move); // The peer may have served and stopped unheard.
+        }
         s.refusedAt = s.running;
         s.refusedWhy = why;
         boolean unheard = Silence.isDoubt(move);

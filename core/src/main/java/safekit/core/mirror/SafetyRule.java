@@ -39,6 +39,8 @@ public enum SafetyRule {
     REFUSED_IS_NO_SILENCE,
     /** A secondary that no longer understands a living primary loses its right to take over. */
     REFUSED_SECONDARY_VOID,
+    /** A split brain ends although the two nodes have different keys or clusters. */
+    RIVALS_TELL_EACH_OTHER,
     /**
      * Each node remembers how many steps its peer has made, so that it notices a disk that went
      * back.

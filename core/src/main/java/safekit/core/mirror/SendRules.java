@@ -121,7 +121,7 @@ final class SendRules {
 
     static void turn(Move move) {
         MirrorState s = move.s;
-        if (Silence.isFull(move)) {
+        if (Silence.isFull(move) && !RivalRules.serves(s)) {
             ServeRules.peerIsSilent(move);
         }
         if (s.reintegration == MirrorState.Reintegration.NONE) {

@@ -393,7 +393,8 @@ final class ServeRules {
         s.servedUnheard = true;
     }
 
-    private static void announceAgain(Move move) {
+    /** Draws clients back that may still send to the other node. */
+    static void announceAgain(Move move) {
         if (move.s.addressed && move.s.settings.obeys(SafetyRule.ADDRESSES_ANNOUNCED_AGAIN)) {
             move.because("the other node may have had the addresses: announces them again");
             move.add(new Effect.AnnounceAddresses());
@@ -406,6 +407,7 @@ final class ServeRules {
      */
     private static void showThatItServed(Move move) {
         move.send(Verb.NONE, 0, move.s.peerIncarnation);
+        RivalRules.tell(move);
     }
 
     /**

@@ -61,7 +61,7 @@ public record Header(
     /** A header of our version. */
     public static Header ours(
             Identity from, Kind kind, int channel, long incarnation, long sequence) {
-        boolean grown = kind == Kind.BEAT || kind == Kind.STREAM;
+        boolean grown = kind == Kind.BEAT || kind == Kind.RIVAL || kind == Kind.STREAM;
         return new Header(
                 grown ? NEWEST : VERSION,
                 OLDEST,

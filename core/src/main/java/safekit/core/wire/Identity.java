@@ -25,12 +25,7 @@ public record Identity(long cluster, int module, long moduleName, int node, int 
                     "node %d has another cluster configuration or key (signature %016x, here %016x)"
                             .formatted(header.node(), header.cluster(), cluster));
         }
-        if (header.module() != module || header.moduleName() != moduleName) {
-            throw new Refused(
-                    Refusal.Reason.FOREIGN_MODULE,
-                    "it is for module number %d (name %016x), here is number %d (name %016x)"
-                            .formatted(header.module(), header.moduleName(), module, moduleName));
-        }
+        checkModule(header);
         if (header.node() == node || header.node() >= nodes) {
             throw new Refused(
                     Refusal.Reason.FOREIGN_NODE,
@@ -39,6 +34,16 @@ public record Identity(long cluster, int module, long moduleName, int node, int 
         }
         if (header.incarnation() == 0) {
             throw new Refused(Refusal.Reason.MALFORMED, "its incarnation is 0");
+        }
+    }
+
+    /** Refuses messages of another module. */
+    void checkModule(Header header) throws Refused {
+        if (header.module() != module || header.moduleName() != moduleName) {
+            throw new Refused(
+                    Refusal.Reason.FOREIGN_MODULE,
+                    "it is for module number %d (name %016x), here is number %d (name %016x)"
+                            .formatted(header.module(), header.moduleName(), module, moduleName));
         }
     }
 }

@@ -18,5 +18,7 @@ public enum Kind {
     /** The resources of a mirror module that the failover rules on the other node need. */
     RESOURCES,
     /** A command for another node, or its answer. */
-    ORDERS
+    ORDERS,
+    /** The status of a mirror module that serves, for a peer with another key or cluster. */
+    RIVAL
 }

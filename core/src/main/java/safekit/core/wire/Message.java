@@ -66,7 +66,9 @@ public record Message(Header header, Reader body) {
                     Refusal.Reason.WRONG_KIND,
                     "it is a %s, expected a %s".formatted(header.kind(), kind));
         }
-        if (kind != Kind.LOCAL) {
+        if (kind == Kind.RIVAL) {
+            me.checkModule(header); // It is meant for a node of another cluster too.
+        } else if (kind != Kind.LOCAL) {
             me.check(header);
         }
         ClusterKey key = seals.key();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.host.Cut;
+import safekit.lab.product.Clusters;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
@@ -56,6 +57,31 @@ class SplitBrainTest extends OnTwoNodes {
         node2.stop().becomes("STOP NotReady");
         pair.lab().heal();
         clientSendsTo(node1);
+    }
+
+    @Test
+    void the_former_secondary_gives_way_although_it_got_another_key_during_the_cut() {
+        pair.paired();
+        assertThat(pair.lab().client().pings(pair.virtualAddress())).isTrue();
+        pair.lab().cut(Cut.between("node1", "node2"));
+        pair.nodes().forEach(node -> node.becomes("ALONE Ready"));
+        clientSendsTo(node2);
+        node2.sh("echo rival > replicated/rival2").orThrow();
+        pair.mark();
+        node2.safekit("cluster", "config").orThrow();
+        node2.logged("The new cluster configuration is in use");
+
+        pair.lab().heal();
+        node2.logged("Split brain recovery: exiting alone", STOP_PRIM);
+        node2.logged("Action wait from failover rule peer_refused").becomes("WAIT NotReady");
+        node1.logged("Split brain recovery: staying alone");
+        clientSendsTo(node1);
+
+        Clusters.apply(pair.nodes(), Clusters.of(pair.lab(), pair.nodes()));
+        node2.becomes("SECOND Ready");
+        node1.becomes("PRIM Ready").neverLogged("Script stop_prim<any>");
+        assertThat(node2.sh("grep -rl rival2 var/modules/notes/quarantine").out()).isNotEmpty();
+        pair.becomesEqual();
     }
 
     /** The client sends nothing meanwhile, so only an announcement changes what it knows. */

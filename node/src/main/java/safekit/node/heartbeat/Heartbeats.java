@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import safekit.core.bytes.Drops;
 import safekit.core.bytes.Refusal;
@@ -21,6 +22,7 @@ import safekit.core.wire.Identity;
 import safekit.core.wire.Kind;
 import safekit.core.wire.Message;
 import safekit.core.wire.ResourcesCodec;
+import safekit.core.wire.RivalCodec;
 import safekit.core.wire.Seals;
 
 /**
@@ -126,15 +128,13 @@ public final class Heartbeats implements AutoCloseable {
 
     /** Sends a beat on all networks; returns at once. */
     public void send(Beat beat) {
-        sequence++;
         long speaker = beat.standIn() ? standInSpeaker : beat.incarnation();
-        for (Channel channel : channels) {
-            if (channel.socket.isOpen()) {
-                out.clear();
-                BeatCodec.datagram(out, identity, channel.lan, speaker, sequence, beat, writing);
-                channel.socket.send(out.flip(), channel.route.peer());
-            }
-        }
+        sendOnAll(lan -> BeatCodec.datagram(out, identity, lan, speaker, sequence, beat, writing));
+    }
+
+    /** Sends a status that a peer with another key or cluster can read; returns at once. */
+    public void tellRival(Beat beat) {
+        sendOnAll(lan -> RivalCodec.datagram(out, identity, lan, sequence, beat));
     }
 
     /**
@@ -144,14 +144,21 @@ public final class Heartbeats implements AutoCloseable {
      */
     public void tell(long speaker, Map<String, String> resources) {
         for (Map<String, String> part : ResourcesCodec.parts(resources)) {
-            sequence++;
-            for (Channel channel : channels) {
-                if (channel.socket.isOpen()) {
-                    out.clear();
-                    ResourcesCodec.datagram(
-                            out, identity, channel.lan, speaker, sequence, part, writing);
-                    channel.socket.send(out.flip(), channel.route.peer());
-                }
+            sendOnAll(
+                    lan ->
+                            ResourcesCodec.datagram(
+                                    out, identity, lan, speaker, sequence, part, writing));
+        }
+    }
+
+    /** Takes the next sequence number, and sends what {@code write} puts into {@link #out}. */
+    private void sendOnAll(IntConsumer write) {
+        sequence++;
+        for (Channel channel : channels) {
+            if (channel.socket.isOpen()) {
+                out.clear();
+                write.accept(channel.lan);
+                channel.socket.send(out.flip(), channel.route.peer());
             }
         }
     }
@@ -239,8 +246,11 @@ public final class Heartbeats implements AutoCloseable {
     private void open(Channel channel, ByteBuffer in) {
         try {
             channel.route.check(channel.socket.sender());
-            if (Message.kind(in) == Kind.RESOURCES) {
+            Kind kind = Message.kind(in);
+            if (kind == Kind.RESOURCES) {
                 listener.told(ResourcesCodec.open(in, identity, reading, channel.resources));
+            } else if (kind == Kind.RIVAL && channel.socket.isFrom(channel.route.peer())) {
+                listener.rival(RivalCodec.open(in, identity));
             } else {
                 listener.heard(
                         channel.ident(), BeatCodec.open(in, identity, reading, channel.beats));

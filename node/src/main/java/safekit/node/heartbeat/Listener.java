@@ -21,6 +21,9 @@ public interface Listener {
      */
     default void notUnderstood(Refusal refusal) {}
 
+    /** A peer that does not understand this node says that it serves. No key vouches for that. */
+    default void rival(Beat beat) {}
+
     /** The local address of this heartbeat is gone, or there again. Also told at the start. */
     void localAddress(String ident, boolean present);
 }

@@ -154,6 +154,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
                 Objects.requireNonNull(heartbeats).send(beat.beat());
                 means.replication().execute(beat);
             }
+            case Effect.TellRival(var beat) -> Objects.requireNonNull(heartbeats).tellRival(beat);
             case Effect.TestWitness(long token) ->
                     witnesses.ask(
                             reached ->

@@ -236,6 +236,11 @@ final class MirrorLinks implements ClusterMove.Module {
         }
 
         @Override
+        public void rival(Beat beat) {
+            loop.raiseIfRoom(now -> new Event.RivalHeard(now, beat));
+        }
+
+        @Override
         public void localAddress(String ident, boolean present) {
             loop.post(() -> tellAddress(LOCAL_ADDRESS + ident, present));
         }

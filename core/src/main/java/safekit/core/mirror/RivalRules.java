@@ -1,0 +1,49 @@
+package safekit.core.mirror;
+
+import safekit.core.generation.Meeting;
+
+/**
+ * Ends a split brain of two nodes that refuse each other's heartbeats, because one of them got
+ * another key or cluster while the network was cut. A node that serves then sends its status
+ * without a seal as well, and the two choose as if they understood each other.
+ *
+ * <p>No key vouches for such a status. So it counts only on a node that serves and does not
+ * understand its peer, only if it names an id of this node's data, and it can only make that node
+ * yield (docs/generations.md, section 1).
+ */
+final class RivalRules {
+    private RivalRules() {}
+
+    /** Tells a peer that is heard but not understood that this node serves. */
+    static void tell(Move move) {
+        if (mayHaveRival(move)) {
+            move.add(new Effect.TellRival(move.beat(Verb.NONE, 0, 0, 0)));
+        }
+    }
+
+    static void heard(Move move, Beat beat) {
+        MirrorState s = move.s;
+        boolean rival =
+                beat.serving()
+                        && beat.node() == s.settings.peerNode()
+                        && beat.tuple().id() != s.tuple.id()
+                        && Meeting.haveCommonId(s.tuple, beat.tuple());
+        if (rival && mayHaveRival(move)) {
+            s.rivalHeardAt = s.running;
+            BeatRules.servingPeer(move, beat);
+        }
+    }
+
+    /** Whether a peer that is not understood has said lately that it serves. */
+    static boolean serves(MirrorState s) {
+        return s.rivalHeardAt != 0 && s.running - s.rivalHeardAt < s.settings.doubtNanos();
+    }
+
+    private static boolean mayHaveRival(Move move) {
+        MirrorState s = move.s;
+        return s.settings.obeys(SafetyRule.RIVALS_TELL_EACH_OTHER)
+                && (s.phase == Phase.ALONE || s.phase == Phase.PRIMARY)
+                && RefusedRules.lives(s)
+                && Silence.isDoubt(move);
+    }
+}
