@@ -6,18 +6,17 @@ import java.util.List;
 import safekit.lab.observe.Watch.Served;
 
 /**
- * Records when nothing connected the nodes. Only in these times may both begin to serve. They must
- * end that as soon as they understand each other, which they cannot while their keys differ.
+ * Records when nothing connected the nodes. Only in these times may both serve, whatever keys they
+ * have.
  */
 final class Isolation {
     private static final long NOT_YET = Long.MAX_VALUE / 2;
 
-    private record Time(long from, long connected, long understood) {}
+    private record Time(long from, long connected) {}
 
     private record Overlap(long from, long until) {}
 
     private final List<Time> times = new ArrayList<>();
-    private final List<Long> roleEnds = new ArrayList<>();
 
     /**
      * Must be called whenever the nodes may have lost or found each other. The time is that of
@@ -25,50 +24,31 @@ final class Isolation {
      */
     void apart(long nanos) {
         if (times.isEmpty() || times.getLast().connected() != NOT_YET) {
-            times.add(new Time(nanos, NOT_YET, NOT_YET));
+            times.add(new Time(nanos, NOT_YET));
         }
     }
 
     /** As {@link #apart}, when something connects the nodes. */
-    void connected(long nanos, boolean keysDiffer) {
-        long understood = keysDiffer ? NOT_YET : nanos;
-        times.replaceAll(
-                time ->
-                        new Time(
-                                time.from(),
-                                Math.min(time.connected(), nanos),
-                                Math.min(time.understood(), understood)));
+    void connected(long nanos) {
+        times.replaceAll(time -> new Time(time.from(), Math.min(time.connected(), nanos)));
     }
 
-    /** Must be called before a node stops its module. Serving after that is a new beginning. */
-    void endsRole(long nanos) {
-        roleEnds.add(nanos);
+    /** Whether the nodes were isolated at some time after this moment. */
+    boolean lastedBeyond(long nanos) {
+        return !times.isEmpty() && times.getLast().connected() > nanos;
     }
 
     /**
-     * How long two nodes served at once at most although they could hear each other. While both
-     * keep their roles, a gap does not end a split brain: the application may have been restarted,
-     * or too busy to answer.
+     * How long two nodes served at once at most although they could hear each other.
      *
      * @param hearing what they need to notice each other after an isolation
      */
     Duration longestOverlap(List<Served> served, Duration hearing) {
-        List<Overlap> overlaps = overlaps(served);
-        long longest = 0;
-        for (Overlap one : overlaps) {
-            long excused =
-                    overlaps.stream()
-                            .filter(earlier -> goesOnIn(earlier, one))
-                            .mapToLong(earlier -> excusedUntil(earlier.from(), hearing))
-                            .reduce(one.from(), Math::max);
-            longest = Math.max(longest, one.until() - excused);
-        }
-        return Duration.ofNanos(longest);
-    }
-
-    private boolean goesOnIn(Overlap earlier, Overlap later) {
-        return earlier.from() <= later.from()
-                && roleEnds.stream().noneMatch(end -> earlier.from() < end && end <= later.from());
+        return Duration.ofNanos(
+                overlaps(served).stream()
+                        .mapToLong(
+                                overlap -> overlap.until() - excusedUntil(overlap.from(), hearing))
+                        .reduce(0, Math::max));
     }
 
     private static List<Overlap> overlaps(List<Served> served) {
@@ -90,12 +70,17 @@ final class Isolation {
         return overlaps(served).stream().anyMatch(overlap -> overlap.until() > after);
     }
 
-    /** For an overlap that began at this moment: from when on it is an error. */
+    /**
+     * For an overlap that began at this moment: from when on it is an error. An isolation that
+     * begins before the nodes have noticed each other goes on with the one before.
+     */
     private long excusedUntil(long from, Duration hearing) {
-        return times.stream()
-                .filter(time -> time.from() <= from && from <= time.connected() + hearing.toNanos())
-                .mapToLong(time -> time.understood() + hearing.toNanos())
-                .max()
-                .orElse(from);
+        long until = from;
+        for (Time time : times) {
+            if (time.from() <= until) {
+                until = Math.max(until, time.connected() + hearing.toNanos());
+            }
+        }
+        return until;
     }
 }

@@ -6,7 +6,6 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import safekit.lab.host.Await;
@@ -37,14 +36,6 @@ final class Trial {
 
     /** How often the client writes and the watch looks. Many days run side by side. */
     private static final Duration PACE = Duration.ofMillis(200);
-
-    private static final Set<Act.Kind> ENDS_ROLE =
-            Set.of(
-                    Act.Kind.STOP,
-                    Act.Kind.STOPSTART,
-                    Act.Kind.RESTART_DAEMON,
-                    Act.Kind.REBOOT,
-                    Act.Kind.POWER_OFF);
 
     private final Pair pair;
     private final Desk desk;
@@ -143,9 +134,6 @@ final class Trial {
         if (administrator.separatesMeanwhile(act)) {
             separated();
         }
-        if (ENDS_ROLE.contains(act.kind())) {
-            isolation.endsRole(start);
-        }
         String answer = administrator.does(act);
         if (act.kind().disturbs()) {
             disturbed = System.nanoTime();
@@ -159,7 +147,7 @@ final class Trial {
             case LOOKS -> {
                 look(watch);
                 if (!act.kind().disturbs() && server >= 0) {
-                    wentOn(server, client.longestOutageSince(start), act, watch);
+                    wentOn(server, start, act, client, watch);
                 }
             }
         }
@@ -169,7 +157,7 @@ final class Trial {
     /**
      * Checks that the node that served before an ordinary change serves after it, without a break.
      */
-    private void wentOn(int server, Duration outage, Act act, Watch watch) {
+    private void wentOn(int server, long start, Act act, NotesClient client, Watch watch) {
         String name = pair.nodes().get(server).name();
         long since = System.nanoTime();
         Duration most = timeout.multipliedBy(3);
@@ -177,9 +165,10 @@ final class Trial {
                 name + " serves after " + act,
                 most,
                 () -> watch.serversSince(since).contains(name));
+        Duration outage = client.longestOutageSince(start);
         // A node that hears nobody may have drawn the client to itself, and may have stopped since.
         holds(
-                apartSince >= 0 || outage.compareTo(most) < 0,
+                isolation.lastedBeyond(start - most.toNanos()) || outage.compareTo(most) < 0,
                 "no answer for %d ms after %s".formatted(outage.toMillis(), act));
     }
 
@@ -252,7 +241,7 @@ final class Trial {
      */
     private void note(Watch watch) {
         if (situation.isConnected()) {
-            isolation.connected(System.nanoTime(), keysDiffer());
+            isolation.connected(System.nanoTime());
         } else {
             separated();
         }
