@@ -69,7 +69,7 @@ class SplitBrainTest extends OnTwoNodes {
         node2.sh("echo rival > replicated/rival2").orThrow();
         pair.mark();
         node2.safekit("cluster", "config").orThrow();
-        node2.logged("The new cluster configuration is in use");
+        node2.loggedVerbosely("The new cluster configuration is in use");
 
         pair.lab().heal();
         node2.logged("Split brain recovery: exiting alone", STOP_PRIM);
