@@ -65,6 +65,9 @@ class OtherKeyScenarioTest {
         Scenario play = apart(new Scenario(1, List.of()), Command.primforce, 0);
         play.until(() -> play.second().serving());
         assertThat(play.second().serving()).isTrue();
+        play.pass(play.timeouts(3));
+        assertThat(play.second().serving()).as("he was wrong: the primary serves").isFalse();
+        assertThat(play.prim().serving()).isTrue();
     }
 
     @Test

@@ -17,4 +17,10 @@ public record Standpoint(
         boolean bootHolds,
         boolean anchorHolds,
         int index,
-        String name) {}
+        String name) {
+
+    /** The same node under another name. */
+    public Standpoint named(String other) {
+        return new Standpoint(tuple, serving, bootHolds, anchorHolds, index, other);
+    }
+}

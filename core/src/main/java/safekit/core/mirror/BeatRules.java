@@ -184,8 +184,7 @@ final class BeatRules {
         }
     }
 
-    /** Both nodes serve, under different ids. */
-    static void servingPeer(Move move, Beat beat) {
+    private static void servingPeer(Move move, Beat beat) {
         MirrorState s = move.s;
         boolean ahead =
                 beat.tuple().base() == s.tuple.id()
@@ -193,7 +192,7 @@ final class BeatRules {
         if (ahead) {
             LeaveRules.giveWay(move, "the peer serves newer data");
         } else {
-            ServeRules.resolveSplit(move, beat);
+            ServeRules.resolveSplit(move, beat, move.meeting(beat));
         }
     }
 

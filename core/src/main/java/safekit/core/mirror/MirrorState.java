@@ -71,6 +71,9 @@ public final class MirrorState implements Cloneable {
     /** When a peer that is not understood last said that it serves; 0 = never. */
     long rivalHeardAt;
 
+    /** When to draw the clients back from such a peer; 0 = there is no need. */
+    long announceAt;
+
     String refusedWhy = "";
 
     /** The refusal that the log has told last; empty when the peer was understood since. */

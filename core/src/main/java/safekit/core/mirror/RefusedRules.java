@@ -19,7 +19,7 @@ final class RefusedRules {
     static void heard(Move move, String why) {
         MirrorState s = move.s;
         if (s.servedUnheard && !lives(s)) {
-            ServeRules.announceAgain(move); // The peer may have served and stopped unheard.
+            RivalRules.mayHaveServed(s);
         }
         s.refusedAt = s.running;
         s.refusedWhy = why;

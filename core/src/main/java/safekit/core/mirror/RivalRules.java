@@ -1,6 +1,7 @@
 package safekit.core.mirror;
 
 import safekit.core.generation.Meeting;
+import safekit.core.generation.Standpoint;
 
 /**
  * Ends a split brain of two nodes that refuse each other's heartbeats, because one of them got
@@ -30,7 +31,25 @@ final class RivalRules {
                         && Meeting.haveCommonId(s.tuple, beat.tuple());
         if (rival && mayHaveRival(move)) {
             s.rivalHeardAt = s.running;
-            BeatRules.servingPeer(move, beat);
+            // Both must come to one result, but their clusters may give them other names. So each
+            // takes the name that the other one remembers.
+            Standpoint self = move.self().named(beat.tuple().peer());
+            ServeRules.resolveSplit(move, beat, Meeting.of(self, beat.standpoint(s.tuple.peer())));
+        }
+    }
+
+    /**
+     * A peer that was silent is back, but is not understood. It may have served meanwhile, and have
+     * stopped or be about to yield without a word that reaches this node.
+     */
+    static void mayHaveServed(MirrorState s) {
+        s.announceAt = s.running + s.settings.doubtNanos();
+    }
+
+    static void announceWhenDue(Move move) {
+        if (move.s.announceAt != 0 && move.s.running >= move.s.announceAt) {
+            move.s.announceAt = 0;
+            ServeRules.announceAgain(move);
         }
     }
 

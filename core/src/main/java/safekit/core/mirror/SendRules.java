@@ -121,6 +121,7 @@ final class SendRules {
 
     static void turn(Move move) {
         MirrorState s = move.s;
+        RivalRules.announceWhenDue(move);
         if (Silence.isFull(move) && !RivalRules.serves(s)) {
             ServeRules.peerIsSilent(move);
         }

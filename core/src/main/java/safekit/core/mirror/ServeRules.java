@@ -352,9 +352,8 @@ final class ServeRules {
     // ---- split brain
 
     /** Both nodes serve: {@link Meeting} says which one goes on, and the other one yields. */
-    static void resolveSplit(Move move, Beat beat) {
+    static void resolveSplit(Move move, Beat beat, Meeting meeting) {
         MirrorState s = move.s;
-        Meeting meeting = move.meeting(beat);
         boolean peerWins =
                 meeting.relation() == Meeting.Relation.UNRELATED
                         ? strangerWins(s, beat)
