@@ -1,8 +1,8 @@
 package safekit.core.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static safekit.core.mirror.SampleSettings.PULSE;
 
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -13,27 +13,9 @@ import safekit.core.generation.Tuple;
 
 /** What a node does that may lack data which it has confirmed. */
 class FailRulesTest {
-    private static final long PULSE = 100_000_000L;
 
     private static Settings settings() {
-        return new Settings(
-                0,
-                "node1",
-                "node2",
-                PULSE,
-                10 * PULSE,
-                List.of(10 * PULSE),
-                List.of("default"),
-                true,
-                false,
-                false,
-                Settings.Preferred.ALONE,
-                0,
-                false,
-                false,
-                PULSE,
-                false,
-                List.of());
+        return new SampleSettings(0).build();
     }
 
     @ParameterizedTest

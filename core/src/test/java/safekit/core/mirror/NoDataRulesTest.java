@@ -1,6 +1,7 @@
 package safekit.core.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static safekit.core.mirror.SampleSettings.PULSE;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -10,7 +11,6 @@ import safekit.core.generation.Tuple;
 
 /** Two nodes without replicated directories, whose messages cross each other. */
 class NoDataRulesTest {
-    private static final long PULSE = 100_000_000L;
 
     /** One module whose scripts and syncs end at once. */
     private static final class Node {
@@ -26,24 +26,7 @@ class NoDataRulesTest {
         }
 
         private static Settings settings(int index) {
-            return new Settings(
-                    index,
-                    "node" + (index + 1),
-                    "node" + (2 - index),
-                    PULSE,
-                    10 * PULSE,
-                    List.of(10 * PULSE),
-                    List.of("default"),
-                    false,
-                    false,
-                    false,
-                    Settings.Preferred.ALONE,
-                    0,
-                    false,
-                    false,
-                    PULSE,
-                    false,
-                    List.of());
+            return new SampleSettings(index).withoutData().build();
         }
 
         void happens(Event event) {

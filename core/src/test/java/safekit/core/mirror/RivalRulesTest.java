@@ -1,6 +1,7 @@
 package safekit.core.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static safekit.core.mirror.SampleSettings.PULSE;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,6 @@ import safekit.core.generation.Tuple;
 
 /** Two nodes serve and refuse each other's heartbeats. node1 was the primary. */
 class RivalRulesTest {
-    private static final long PULSE = 100_000_000L;
 
     /** One node that has served alone for a while. */
     private static final class Server {
@@ -60,24 +60,7 @@ class RivalRulesTest {
     }
 
     private static Settings settings(int index, String name, String peer) {
-        return new Settings(
-                index,
-                name,
-                peer,
-                PULSE,
-                10 * PULSE,
-                List.of(10 * PULSE),
-                List.of("default"),
-                true,
-                false,
-                false,
-                Settings.Preferred.ALONE,
-                0,
-                true,
-                false,
-                PULSE,
-                false,
-                List.of());
+        return new SampleSettings(index).named(name, peer).withAddresses().build();
     }
 
     /** What node1 remembers when the two are a pair whose data has this id. */

@@ -1,8 +1,8 @@
 package safekit.core.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static safekit.core.mirror.SampleSettings.PULSE;
 
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import safekit.core.base.ModuleState;
 import safekit.core.generation.Tuple;
@@ -12,7 +12,6 @@ import safekit.core.generation.Tuple;
  * what {@code secondforce} has promised, and leave it with data that it cannot serve.
  */
 class SlowJoinTest {
-    private static final long PULSE = 100_000_000L;
     private static final int TIMEOUT_PULSES = 15;
     private static final long SESSION = 77;
 
@@ -27,24 +26,7 @@ class SlowJoinTest {
 
     private static MirrorState node(int index, Phase phase, ModuleState role) {
         var settings =
-                new Settings(
-                        index,
-                        "node" + index,
-                        "node" + (1 - index),
-                        PULSE,
-                        TIMEOUT_PULSES * PULSE,
-                        List.of(TIMEOUT_PULSES * PULSE),
-                        List.of("default"),
-                        true,
-                        false,
-                        false,
-                        Settings.Preferred.ALONE,
-                        0,
-                        true,
-                        false,
-                        PULSE,
-                        false,
-                        List.of());
+                new SampleSettings(index).timeoutAfter(TIMEOUT_PULSES).withAddresses().build();
         MirrorState state = MirrorState.idle(settings, Tuple.empty(0));
         state.phase = phase;
         state.role = role;

@@ -1,8 +1,8 @@
 package safekit.core.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static safekit.core.mirror.SampleSettings.PULSE;
 
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
@@ -14,29 +14,10 @@ import safekit.core.generation.Tuple;
  * node announces them.
  */
 class SplitOverTest {
-    private static final long PULSE = 100_000_000L;
     private static final Effect AGAIN = new Effect.AnnounceAddresses();
 
     private static MirrorState afterSplit() {
-        var settings =
-                new Settings(
-                        0,
-                        "node1",
-                        "node2",
-                        PULSE,
-                        10 * PULSE,
-                        List.of(10 * PULSE),
-                        List.of("default"),
-                        true,
-                        false,
-                        false,
-                        Settings.Preferred.ALONE,
-                        0,
-                        true,
-                        false,
-                        PULSE,
-                        false,
-                        List.of());
+        var settings = new SampleSettings(0).withAddresses().build();
         MirrorState state = MirrorState.idle(settings, Tuple.empty(0));
         state.phase = Phase.ALONE;
         state.role = ModuleState.ALONE;

@@ -1,36 +1,17 @@
 package safekit.core.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static safekit.core.mirror.SampleSettings.PULSE;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import safekit.core.generation.Tuple;
 import safekit.core.message.LogLine;
 
 /** What a node advises that starts, hears nobody and may not serve. */
 class WaitHintsTest {
-    private static final long PULSE = 100_000_000L;
-    private static final Settings SETTINGS =
-            new Settings(
-                    0,
-                    "node1",
-                    "node2",
-                    PULSE,
-                    10 * PULSE,
-                    List.of(10 * PULSE),
-                    List.of("default"),
-                    true,
-                    false,
-                    false,
-                    Settings.Preferred.ALONE,
-                    0,
-                    false,
-                    false,
-                    PULSE,
-                    false,
-                    List.of());
+    private static final Settings SETTINGS = new SampleSettings(0).build();
     private static final String COMMANDS =
             "safekit stop -m %1$s, then safekit prim -m %1$s".formatted(LogLine.MODULE);
     private static final String NEVER = "Neither server was ever primary";
