@@ -72,10 +72,10 @@ final class Client {
     /** Does the same, and writes what the command prints to {@code out}. */
     int ask(Request request, OutputStream out)
             throws IOException, NotRunning, InterruptedException {
-        var taken = new FutureTask<>(() -> taken(request));
-        Thread.ofPlatform().daemon().start(taken);
+        var accepted = new FutureTask<>(() -> handOver(request));
+        Thread.ofPlatform().daemon().start(accepted);
         OutputStream err = new FileOutputStream(FileDescriptor.err);
-        try (SocketChannel channel = await(taken)) {
+        try (SocketChannel channel = await(accepted)) {
             return answer(channel, output -> print(output, output.stream() == 1 ? out : err));
         } catch (BadLocalMessage e) {
             throw new IOException(e.getMessage(), e);
@@ -169,7 +169,7 @@ final class Client {
     }
 
     /** Opens a channel on which safeadmin has begun to answer. Waits for that without a limit. */
-    private SocketChannel taken(Request request)
+    private SocketChannel handOver(Request request)
             throws IOException, BadLocalMessage, InterruptedException {
         SocketChannel channel = connect();
         while (channel == null) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import safekit.core.base.ModuleState;
 import safekit.core.local.LocalMessage.Request;
 import safekit.core.message.CommandText;
 
@@ -26,7 +27,6 @@ public final class Main {
     /** safeadmin does not run, or another node has not answered. */
     static final int NOT_RUNNING = 3;
 
-    private static final int NO_STATE = 255;
     private static final String UPGRADE = "upgrade ";
 
     /** Commands that expand environment variables of the caller. */
@@ -70,7 +70,7 @@ public final class Main {
             System.err.println("Error: internal error: " + e);
             code = FAILURE;
         }
-        return isStateWord(arguments) ? NO_STATE : code;
+        return isStateWord(arguments) ? ModuleState.NO_STATE : code;
     }
 
     /**

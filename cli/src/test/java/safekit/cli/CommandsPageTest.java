@@ -6,12 +6,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import safekit.core.base.ModuleState;
+import safekit.core.status.Matter;
 
 /**
  * Compares docs/manual/commands.md with the commands: each is there with its options, and no
@@ -46,6 +49,20 @@ class CommandsPageTest {
                         row ->
                                 assertThat(row)
                                         .startsWith(Main.NOT_RUNNING + " safeadmin does not run"));
+    }
+
+    @Test
+    void the_exit_codes_of_state_and_status_stand_there() throws IOException {
+        String state = meaning("state [");
+        for (ModuleState each : EnumSet.complementOf(EnumSet.of(ModuleState.UNKNOWN))) {
+            assertThat(state).containsPattern(each + "( and \\w+)? " + each.exitCode() + ",");
+        }
+        assertThat(state).endsWith("none of them " + ModuleState.NO_STATE);
+        assertThat(meaning("status "))
+                .contains(
+                        Matter.Level.WELL.exitCode() + " all is well",
+                        Matter.Level.ATTENTION.exitCode() + " something needs attention",
+                        Matter.Level.DOWN.exitCode() + " a module is down");
     }
 
     @Test
@@ -92,6 +109,14 @@ class CommandsPageTest {
             }
         }
         return String.join(" ", parts);
+    }
+
+    /** What the page says of the command that begins with these characters. */
+    private static String meaning(String begin) throws IOException {
+        return rows("command")
+                .filter(row -> code(row[0]).startsWith(begin))
+                .findFirst()
+                .orElseThrow()[1];
     }
 
     private static Stream<String[]> rows(String title) throws IOException {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import safekit.linux.sys.Attributes;
+import safekit.linux.sys.AttributeCalls;
 import safekit.linux.sys.Files;
 import safekit.linux.sys.OpenFlags;
 import safekit.linux.sys.Scratch;
@@ -85,7 +85,7 @@ final class MountCheck implements AutoCloseable {
         int flags = OpenFlags.PATH | OpenFlags.CLOSE_ON_EXEC;
         int descriptor = Files.open(Files.NO_DIRECTORY, scratch.path(path), flags, 0);
         if (descriptor >= 0) {
-            int _ = Attributes.space(descriptor, scratch.structure());
+            int _ = AttributeCalls.space(descriptor, scratch.structure());
             int _ = Files.close(descriptor);
         }
     }

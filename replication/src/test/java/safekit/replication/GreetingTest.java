@@ -38,7 +38,7 @@ import safekit.replication.settings.CopySettings;
 import safekit.replication.settings.ReplicationSettings;
 import safekit.replication.settings.Report;
 import safekit.replication.settings.Tuning;
-import safekit.replication.stream.Call;
+import safekit.replication.stream.ConnectAttempt;
 import safekit.replication.stream.Endpoint;
 import safekit.replication.stream.Greeting;
 import safekit.replication.stream.GreetingSeals;
@@ -169,7 +169,7 @@ final class GreetingTest {
     void an_abandoned_call_fails() throws Exception {
         try (var silent = new ServerSocket(0, 1, LOOPBACK)) {
             Endpoint caller = endpoint(0, KEY, freePort(), silent.getLocalPort());
-            Call call = caller.call(connected::add, failed::add);
+            ConnectAttempt call = caller.call(connected::add, failed::add);
             try (var _ = silent.accept()) {
                 call.abandon();
                 assertThat(failed.poll(10, SECONDS)).isNotNull();

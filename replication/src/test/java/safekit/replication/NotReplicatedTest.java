@@ -29,7 +29,7 @@ import safekit.replication.selection.Exclusions;
 import safekit.replication.selection.Selection;
 import safekit.replication.tree.TreeAccess;
 
-/** R4: what is not replicated never travels, and stays where it is. */
+/** What is not replicated never travels, and stays where it is. */
 class NotReplicatedTest {
     /** A leading slash means a path, another text an expression as in the file. */
     static Exclusions rules(String... texts) throws IOException {

@@ -12,8 +12,8 @@ import safekit.core.mirror.Control;
 import safekit.core.wire.BeatCodec;
 import safekit.core.wire.ClusterKey;
 import safekit.core.wire.ControlCodec;
+import safekit.core.wire.Envelope;
 import safekit.core.wire.Identity;
-import safekit.core.wire.Message;
 import safekit.core.wire.ReplayWindow;
 import safekit.core.wire.Seals;
 import safekit.sim.network.Network;
@@ -28,7 +28,7 @@ final class Codec {
 
     private final World world;
     private final Identity me;
-    private final ByteBuffer buffer = ByteBuffer.allocate(4 * Message.DATAGRAM_MAX);
+    private final ByteBuffer buffer = ByteBuffer.allocate(4 * Envelope.DATAGRAM_MAX);
     private Seals seals = Seals.none();
     private ReplayWindow[] windows = {};
     private final long[] speakers = new long[Network.LANS.size()];

@@ -11,6 +11,9 @@ public enum ModuleState {
     /** Only shown for the other node: it cannot be reached, or its module does not run. */
     UNKNOWN(-1);
 
+    /** The exit code of {@code safekit state -lq} when it cannot tell a state. */
+    public static final int NO_STATE = 255;
+
     private final int exitCode;
 
     ModuleState(int exitCode) {

@@ -383,7 +383,7 @@ public final class MirrorState implements Cloneable {
 
     /** Whether the peer has given a sign of life within the heartbeat timeout. */
     public boolean hearsPeer() {
-        return running - Math.max(heardAt, streamHeardAt) < settings.timeoutNanos();
+        return running - Silence.lastSign(this) < settings.timeoutNanos();
     }
 
     /** Whether a process of the module runs on the peer, as far as this node hears. */
@@ -406,7 +406,7 @@ public final class MirrorState implements Cloneable {
         return lan != BeatRules.GONE && lanShown.get(lan) == Link.UP;
     }
 
-    /** Takes other heartbeats. What is known of those that remain is kept. */
+    /** Changes to another list of heartbeats. What is known of those that remain is kept. */
     void hearAs(Settings.Hearing next) {
         var heardAt = new ArrayList<Long>();
         var shown = new ArrayList<Link>();

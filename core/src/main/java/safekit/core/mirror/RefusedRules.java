@@ -49,7 +49,7 @@ final class RefusedRules {
     /** Whether the latest sign of the peer within {@code timeout} was refused. */
     static boolean lives(MirrorState s) {
         return s.settings.obeys(SafetyRule.REFUSED_IS_NO_SILENCE)
-                && s.refusedAt > Math.max(s.heardAt, s.streamHeardAt)
+                && s.refusedAt > Silence.lastSign(s)
                 && s.running - s.refusedAt < s.settings.timeoutNanos();
     }
 
@@ -65,8 +65,7 @@ final class RefusedRules {
      * timeout, because it may have missed earlier messages.
      */
     static boolean mayHaveGoneOn(MirrorState s) {
-        long understood = Math.max(s.heardAt, s.streamHeardAt);
         return s.settings.obeys(SafetyRule.REFUSED_SECONDARY_VOID)
-                && s.refusedAt - understood >= s.settings.timeoutNanos() / 2;
+                && s.refusedAt - Silence.lastSign(s) >= s.settings.timeoutNanos() / 2;
     }
 }

@@ -144,9 +144,7 @@ final class ServeRules {
         long timeout = s.settings.timeoutNanos();
         if (!Silence.isDoubt(move) && !s.dropping) {
             s.asking = false;
-            s.witnessToken = 0;
-            s.witnessMissed = false;
-            s.confirmAt = 0;
+            Silence.doubtEnds(s);
             return;
         }
         if (!s.asking) {

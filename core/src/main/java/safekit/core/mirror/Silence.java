@@ -20,9 +20,14 @@ import safekit.core.message.Message;
 final class Silence {
     private Silence() {}
 
-    /** How long the peer has given no sign, neither by heartbeats nor on the stream. */
+    /** When the peer was last heard and understood, by heartbeats or on the stream. */
+    static long lastSign(MirrorState s) {
+        return Math.max(s.heardAt, s.streamHeardAt);
+    }
+
+    /** How long the peer has given no sign. */
     static long lasts(Move move) {
-        return move.s.running - Math.max(move.s.heardAt, move.s.streamHeardAt);
+        return move.s.running - lastSign(move.s);
     }
 
     /** Whether so many heartbeats are missing that the peer may have failed. */
@@ -49,6 +54,13 @@ final class Silence {
     static void ends(MirrorState s) {
         s.witnessLost = false;
         s.outvoted = false;
+    }
+
+    /** The primary hears its secondary again: it drops what it had begun to ask the witness. */
+    static void doubtEnds(MirrorState s) {
+        s.witnessToken = 0;
+        s.witnessMissed = false;
+        s.confirmAt = 0;
     }
 
     // ---- the witness
@@ -131,7 +143,7 @@ final class Silence {
         move.send(Verb.ASK, move.fresh(), 0);
     }
 
-    /** Whether that while is over. */
+    /** Whether the time that {@link #listenOnceMore} set has just ended. */
     private static boolean listened(Move move) {
         if (move.s.confirmAt == 0 || move.s.running < move.s.confirmAt) {
             return false;

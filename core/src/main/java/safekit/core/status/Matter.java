@@ -18,11 +18,22 @@ public record Matter(Level level, String module, String what, String cause, List
     /** How bad a matter is; later constants are worse. */
     public enum Level {
         /** Everything works. */
-        WELL,
+        WELL(0),
         /** The module serves, or is not meant to; something needs attention. */
-        ATTENTION,
+        ATTENTION(1),
         /** No node serves, or two nodes do. */
-        DOWN
+        DOWN(4);
+
+        private final int exitCode;
+
+        Level(int exitCode) {
+            this.exitCode = exitCode;
+        }
+
+        /** The exit code of {@code safekit status} when no matter is worse. */
+        public int exitCode() {
+            return exitCode;
+        }
     }
 
     /**

@@ -47,16 +47,9 @@ public record StatusReport(
         return matters.stream().map(Matter::level).max(Enum::compareTo).orElse(Matter.Level.WELL);
     }
 
-    /**
-     * The exit code: 0 when everything works, 1 when something needs attention, 4 when a module is
-     * down or two nodes serve.
-     */
+    /** The exit code of the command, which follows from the worst matter. */
     public int exitCode() {
-        return switch (level()) {
-            case WELL -> 0;
-            case ATTENTION -> 1;
-            case DOWN -> 4;
-        };
+        return level().exitCode();
     }
 
     /** The report for people. It fits 80 columns when names are short. */

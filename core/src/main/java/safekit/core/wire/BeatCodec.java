@@ -51,14 +51,14 @@ public final class BeatCodec {
         Header header =
                 Header.ours(me, Kind.BEAT, lan, speaker, sequence)
                         .in(beat.session(), beat.tuple().id());
-        Message.write(out, header, writer -> write(writer, beat), seals);
-        Check.that(out.position() - start <= Message.DATAGRAM_MAX, "a beat fits in 1200 bytes");
+        Envelope.write(out, header, writer -> write(writer, beat), seals);
+        Check.that(out.position() - start <= Envelope.DATAGRAM_MAX, "a beat fits in 1200 bytes");
     }
 
     /** Reads the datagram between the buffer's position and limit. */
     public static Beat open(ByteBuffer in, Identity me, Seals seals, ReplayWindow window)
             throws Refused {
-        Message message = Message.open(in, me, Kind.BEAT, seals);
+        Envelope message = Envelope.open(in, me, Kind.BEAT, seals);
         Header header = message.header();
         Beat beat = read(message.body());
         message.body().end("datagram");

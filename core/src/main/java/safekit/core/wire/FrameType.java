@@ -4,7 +4,8 @@ package safekit.core.wire;
 public enum FrameType {
     NONE(0),
     /**
-     * The greeting: a whole {@link Message} with a {@link Hello}. It comes first in each direction.
+     * The greeting: a whole {@link Envelope} with a {@link Hello}. It comes first in each
+     * direction.
      */
     HELLO(1),
     /** The reason why the stream ends: a {@link Signal.Goodbye}. */

@@ -33,7 +33,7 @@ public record Hello(
         long abilities) {
 
     /** The largest greeting in bytes. */
-    public static final int SIZE_MAX = Message.OVERHEAD + 256;
+    public static final int SIZE_MAX = Envelope.OVERHEAD + 256;
 
     /** The length of a public key in bytes. */
     public static final int SHARE = 32;
@@ -45,7 +45,7 @@ public record Hello(
 
     /** Writes the content of a greeting frame. */
     public static void write(ByteBuffer out, Header header, Hello hello, Seals seals) {
-        Message.write(out, header, writer -> hello.fields(writer), seals);
+        Envelope.write(out, header, writer -> hello.fields(writer), seals);
     }
 
     private void fields(Writer out) {
@@ -61,7 +61,7 @@ public record Hello(
      */
     public static Received open(ByteBuffer payload, Identity me, Protection wanted, Seals seals)
             throws Refused {
-        Message message = Message.open(payload, me, Kind.STREAM, seals);
+        Envelope message = Envelope.open(payload, me, Kind.STREAM, seals);
         Reader in = message.body();
         var hello =
                 new Hello(

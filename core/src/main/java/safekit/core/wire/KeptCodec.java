@@ -21,7 +21,7 @@ public final class KeptCodec {
     public static final int PARTS = 0xffff;
 
     private static final int FIELDS = 16;
-    private static final int PART_MAX = Message.DATAGRAM_MAX - Message.OVERHEAD - FIELDS;
+    private static final int PART_MAX = Envelope.DATAGRAM_MAX - Envelope.OVERHEAD - FIELDS;
     private static final int LONGEST = 37;
 
     private KeptCodec() {}
@@ -53,7 +53,7 @@ public final class KeptCodec {
             Said said,
             Seals seals) {
         Header header = Header.ours(me, Kind.CONNECTIONS, lan, speaker, sequence);
-        Message.write(out, header, writer -> write(writer, said), seals);
+        Envelope.write(out, header, writer -> write(writer, said), seals);
     }
 
     private static void write(Writer out, Said said) {
@@ -93,18 +93,18 @@ public final class KeptCodec {
         var out = ByteBuffer.allocate(PART_MAX);
         for (Kept each : connections) {
             if (out.remaining() < LONGEST) {
-                parts.add(taken(out));
+                parts.add(takePart(out));
             }
             if (parts.size() == PARTS) {
                 return parts;
             }
             write(new Writer(out), each);
         }
-        parts.add(taken(out));
+        parts.add(takePart(out));
         return parts;
     }
 
-    private static Bytes taken(ByteBuffer out) {
+    private static Bytes takePart(ByteBuffer out) {
         var part = new byte[out.flip().remaining()];
         out.get(part).clear();
         return Bytes.copyOf(part);

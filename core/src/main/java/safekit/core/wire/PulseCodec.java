@@ -17,7 +17,7 @@ import safekit.core.farm.View;
 
 /**
  * Writes and reads what each node of a farm or of the cluster sends with each pulse, as a datagram
- * of at most {@link Message#DATAGRAM_MAX} bytes (docs/protocol/membership.md).
+ * of at most {@link Envelope#DATAGRAM_MAX} bytes (docs/protocol/membership.md).
  */
 public final class PulseCodec {
     /** How many interfaces a node can tell about. */
@@ -64,12 +64,12 @@ public final class PulseCodec {
         Check.that(told.pulse().from() == me.node(), "a node sends its own pulses");
         int start = out.position();
         Header header = Header.ours(me, Kind.MEMBERSHIP, lan, speaker, sequence);
-        Message.write(out, header, writer -> write(writer, told), seals);
-        Check.that(out.position() - start <= Message.DATAGRAM_MAX, "a pulse fits in 1200 bytes");
+        Envelope.write(out, header, writer -> write(writer, told), seals);
+        Check.that(out.position() - start <= Envelope.DATAGRAM_MAX, "a pulse fits in 1200 bytes");
     }
 
     /** Reads a message that is already decrypted. */
-    public static Told read(Message message, Identity me) throws Refused {
+    public static Told read(Envelope message, Identity me) throws Refused {
         Reader in = message.body();
         NodeNews known = known(in, me.nodes());
         View view = view(in, me.nodes());

@@ -20,7 +20,7 @@ public final class ResourcesCodec {
     /** The longest name or value in bytes. A resource with a longer one is not sent. */
     public static final int TEXT_MAX = 200;
 
-    private static final int BODY_MAX = Message.DATAGRAM_MAX - Message.OVERHEAD - 1;
+    private static final int BODY_MAX = Envelope.DATAGRAM_MAX - Envelope.OVERHEAD - 1;
     private static final int LENGTHS = 4;
 
     private ResourcesCodec() {}
@@ -73,14 +73,14 @@ public final class ResourcesCodec {
             Seals seals) {
         int start = out.position();
         Header header = Header.ours(me, Kind.RESOURCES, lan, speaker, sequence);
-        Message.write(out, header, writer -> write(writer, part), seals);
-        Check.that(out.position() - start <= Message.DATAGRAM_MAX, "a part fits in 1200 bytes");
+        Envelope.write(out, header, writer -> write(writer, part), seals);
+        Check.that(out.position() - start <= Envelope.DATAGRAM_MAX, "a part fits in 1200 bytes");
     }
 
     /** Reads the datagram between the buffer's position and limit. */
     public static Told open(ByteBuffer in, Identity me, Seals seals, ReplayWindow window)
             throws Refused {
-        Message message = Message.open(in, me, Kind.RESOURCES, seals);
+        Envelope message = Envelope.open(in, me, Kind.RESOURCES, seals);
         Reader body = message.body();
         Map<String, String> resources = new TreeMap<>();
         for (int count = body.u8("resources"); count > 0; count--) {

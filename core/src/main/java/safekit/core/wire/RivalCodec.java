@@ -14,12 +14,12 @@ public final class RivalCodec {
     /** Writes a datagram at the buffer's position. */
     public static void datagram(ByteBuffer out, Identity me, int lan, long sequence, Beat beat) {
         Header header = Header.ours(me, Kind.RIVAL, lan, beat.incarnation(), sequence);
-        Message.write(out, header, writer -> BeatCodec.write(writer, beat), Seals.none());
+        Envelope.write(out, header, writer -> BeatCodec.write(writer, beat), Seals.none());
     }
 
     /** Reads the datagram between the buffer's position and limit. */
     public static Beat open(ByteBuffer in, Identity me) throws Refused {
-        Message message = Message.open(in, me, Kind.RIVAL, Seals.none());
+        Envelope message = Envelope.open(in, me, Kind.RIVAL, Seals.none());
         Beat beat = BeatCodec.read(message.body());
         message.body().end("datagram");
         return beat;

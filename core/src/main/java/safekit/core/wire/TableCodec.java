@@ -47,7 +47,7 @@ public final class TableCodec {
     private static final int PARTS = 128;
 
     private static final int FIELDS = 29;
-    private static final int PART_MAX = Message.DATAGRAM_MAX - Message.OVERHEAD - FIELDS;
+    private static final int PART_MAX = Envelope.DATAGRAM_MAX - Envelope.OVERHEAD - FIELDS;
     private static final int SIGNATURE = 32;
     private static final int NAME = 63;
     private static final int MODULE = 2 + NAME + 1 + 2 + 8 + SIGNATURE + 1 + 1;
@@ -92,7 +92,7 @@ public final class TableCodec {
             Part part,
             Seals seals) {
         Header header = Header.ours(me, Kind.TABLE, lan, speaker, sequence);
-        Message.write(out, header, writer -> write(writer, part), seals);
+        Envelope.write(out, header, writer -> write(writer, part), seals);
     }
 
     private static void write(Writer out, Part part) {

@@ -9,7 +9,7 @@
  *
  * <ul>
  *   <li>{@link safekit.core.wire.Header}, {@link safekit.core.wire.Identity}, {@link
- *       safekit.core.wire.Message}: whole messages, and who sent them to whom
+ *       safekit.core.wire.Envelope}: whole messages, and who sent them to whom
  *   <li>{@link safekit.core.wire.ClusterKey}, {@link safekit.core.wire.Scope}, {@link
  *       safekit.core.wire.Sealer}, {@link safekit.core.wire.Seals}, {@link
  *       safekit.core.wire.ReplayWindow}: encryption, and protection against repeated messages

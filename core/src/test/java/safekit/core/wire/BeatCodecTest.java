@@ -186,10 +186,10 @@ class BeatCodecTest {
         var none = new Identity(0, 0, 0, 0, 1);
         Header header = Header.ours(none, Kind.LOCAL, 0, 0, 1);
         var out = ByteBuffer.allocate(200);
-        Message.write(out, header, writer -> writer.u8(42), Seals.none());
-        Message got = Message.open(out.flip(), Samples.NODE0, Kind.LOCAL, Seals.none());
+        Envelope.write(out, header, writer -> writer.u8(42), Seals.none());
+        Envelope got = Envelope.open(out.flip(), Samples.NODE0, Kind.LOCAL, Seals.none());
         assertThat(got.body().u8("answer")).isEqualTo(42);
-        assertThatThrownBy(() -> Message.open(out, none, Kind.BEAT, Seals.none()))
+        assertThatThrownBy(() -> Envelope.open(out, none, Kind.BEAT, Seals.none()))
                 .hasMessage("it is a LOCAL, expected a BEAT");
     }
 

@@ -70,7 +70,7 @@ class PulseCodecTest {
     private static PulseCodec.Told open(byte[] bytes, int nodes, Seals seals) throws Refused {
         Identity me = identity(1, nodes);
         var in = ByteBuffer.wrap(bytes);
-        return PulseCodec.read(Message.open(in, me, Kind.MEMBERSHIP, seals), me);
+        return PulseCodec.read(Envelope.open(in, me, Kind.MEMBERSHIP, seals), me);
     }
 
     @Test
@@ -84,7 +84,7 @@ class PulseCodecTest {
                     int nodes = 2 + random.nextInt(MOST - 1);
                     PulseCodec.Told told = told(random, nodes, random.nextInt(9));
                     byte[] bytes = datagram(told, sender, ++sequence[0]);
-                    assertThat(Message.kind(ByteBuffer.wrap(bytes))).isEqualTo(Kind.MEMBERSHIP);
+                    assertThat(Envelope.kind(ByteBuffer.wrap(bytes))).isEqualTo(Kind.MEMBERSHIP);
                     PulseCodec.Told back = open(bytes, nodes, receiver);
                     assertThat(back.interfaces()).isEqualTo(told.interfaces());
                     assertThat(back.pulse().view()).isEqualTo(told.pulse().view());
@@ -92,7 +92,7 @@ class PulseCodecTest {
                             .isEqualTo(datagram(told, Seals.none(), 1));
                 });
         assertThat(datagram(told(new Random(1), MOST, PulseCodec.INTERFACES), seals(), 1).length)
-                .isLessThanOrEqualTo(Message.DATAGRAM_MAX);
+                .isLessThanOrEqualTo(Envelope.DATAGRAM_MAX);
     }
 
     @Test
@@ -120,7 +120,7 @@ class PulseCodecTest {
 
     private static void openAny(ByteBuffer bytes, Seals seals) throws Refused {
         Identity me = identity(1, 5);
-        PulseCodec.read(Message.open(bytes, me, Kind.MEMBERSHIP, seals), me);
+        PulseCodec.read(Envelope.open(bytes, me, Kind.MEMBERSHIP, seals), me);
     }
 
     @Test
@@ -134,7 +134,7 @@ class PulseCodecTest {
                     for (int i = 0; i < parts.size(); i++) {
                         var part = new KeptCodec.Part(9, i, parts.size(), parts.get(i));
                         byte[] bytes = said(part);
-                        assertThat(bytes.length).isLessThanOrEqualTo(Message.DATAGRAM_MAX);
+                        assertThat(bytes.length).isLessThanOrEqualTo(Envelope.DATAGRAM_MAX);
                         var read = (KeptCodec.Part) hear(ByteBuffer.wrap(bytes));
                         assertThat(read).isEqualTo(part);
                         back.addAll(KeptCodec.connections(read.content(), 0));
@@ -172,7 +172,7 @@ class PulseCodecTest {
 
     private static KeptCodec.Said hear(ByteBuffer bytes) throws Refused {
         return KeptCodec.read(
-                Message.open(bytes, identity(1, 5), Kind.CONNECTIONS, Seals.none()).body());
+                Envelope.open(bytes, identity(1, 5), Kind.CONNECTIONS, Seals.none()).body());
     }
 
     private static byte[] said(KeptCodec.Said said) {

@@ -43,7 +43,7 @@ class ResourcesCodecTest {
                     long sequence = 0;
                     for (Map<String, String> part : ResourcesCodec.parts(all)) {
                         byte[] bytes = datagram(part, Seals.none(), ++sequence);
-                        assertThat(bytes.length).isLessThanOrEqualTo(Message.DATAGRAM_MAX);
+                        assertThat(bytes.length).isLessThanOrEqualTo(Envelope.DATAGRAM_MAX);
                         var told = open(ByteBuffer.wrap(bytes), Seals.none(), window);
                         assertThat(told.incarnation()).isEqualTo(7);
                         back.putAll(told.resources());

@@ -17,7 +17,7 @@ class RivalCodecTest {
     private static final Beat BEAT = Samples.beat(Samples.golden(), 0, 7, TupleSamples.golden());
 
     private static byte[] bytes() {
-        var buffer = ByteBuffer.allocate(Message.DATAGRAM_MAX);
+        var buffer = ByteBuffer.allocate(Envelope.DATAGRAM_MAX);
         RivalCodec.datagram(buffer, Samples.NODE0, 2, 1, BEAT);
         return Arrays.copyOf(buffer.array(), buffer.position());
     }

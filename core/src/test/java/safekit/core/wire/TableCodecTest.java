@@ -80,7 +80,7 @@ class TableCodecTest {
     }
 
     private static Part open(ByteBuffer in, Seals seals) throws Refused {
-        return TableCodec.read(Message.open(in, identity(1), Kind.TABLE, seals).body(), NODES);
+        return TableCodec.read(Envelope.open(in, identity(1), Kind.TABLE, seals).body(), NODES);
     }
 
     @Test
@@ -92,7 +92,7 @@ class TableCodecTest {
                     var pieces = new ArrayList<Bytes>();
                     for (int i = 0; i < TableCodec.split(table).size(); i++) {
                         byte[] bytes = datagram(part(table, i), seals());
-                        assertThat(bytes.length).isLessThanOrEqualTo(Message.DATAGRAM_MAX);
+                        assertThat(bytes.length).isLessThanOrEqualTo(Envelope.DATAGRAM_MAX);
                         Part back = open(ByteBuffer.wrap(bytes), seals());
                         assertThat(back).isEqualTo(part(table, i));
                         pieces.add(back.content());

@@ -82,7 +82,7 @@ class AfterCrashTest extends OnTwoNodes {
         node2.logged(
                 "Local state ALONE Ready"); // Not for long: the other one comes back by itself.
         node1.becomes("SECOND Ready");
-        node1.logged("the process of the module did not answer for <time> ms and was killed<hint>");
+        node1.logged("the process of the module did not answer for <time> ms and was killed");
         assertThat(hasAddress()).isFalse();
         assertThat(topMount()).isEqualTo(FENCED);
     }

@@ -175,8 +175,7 @@ class CommandLineTest extends OnTwoNodes {
                 node1.safekit("module", "install", "-m", "spare", "notes.safe"),
                 0,
                 "Module spare installed with id 2\n",
-                "It was made from %s/safekit/Application_Modules/demo/notes.safe\n"
-                        .formatted(node1.host().disk()));
+                "");
         says(node1.safekit("module", "listid"), 0, "notes 1\nspare 2\n", "");
         fails(
                 node1.safekit("module", "install", "-m", "spare"),

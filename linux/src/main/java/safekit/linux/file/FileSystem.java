@@ -3,7 +3,7 @@ package safekit.linux.file;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
-import safekit.linux.sys.Attributes;
+import safekit.linux.sys.AttributeCalls;
 import safekit.linux.sys.Memory;
 import safekit.linux.sys.Scratch;
 
@@ -46,7 +46,7 @@ enum FileSystem {
      */
     static String problem(int descriptor) {
         long room = Scratch.mine().structure();
-        int result = Attributes.space(descriptor, room);
+        int result = AttributeCalls.space(descriptor, room);
         return result < 0
                 ? "its file system says nothing of itself: errno " + -result
                 : problemOfType(Memory.longAt(room));

@@ -1,6 +1,6 @@
 package safekit.linux.file;
 
-import safekit.linux.sys.Attributes;
+import safekit.linux.sys.AttributeCalls;
 import safekit.linux.sys.Directories;
 import safekit.linux.sys.Errno;
 import safekit.linux.sys.Files;
@@ -19,7 +19,7 @@ public final class LowerFile {
         Scratch scratch = Scratch.mine();
         long statx = scratch.structure();
         long empty = scratch.secondPath(LowerTree.EMPTY);
-        int result = Attributes.status(descriptor, empty, Directories.EMPTY_PATH, statx);
+        int result = AttributeCalls.status(descriptor, empty, Directories.EMPTY_PATH, statx);
         if (result == 0) {
             into.readStatx(statx);
         }
@@ -45,7 +45,7 @@ public final class LowerFile {
 
     private static int access(int descriptor, long statx) {
         long empty = Scratch.mine().secondPath(LowerTree.EMPTY);
-        return Attributes.access(descriptor, empty, Directories.EMPTY_PATH, statx);
+        return AttributeCalls.access(descriptor, empty, Directories.EMPTY_PATH, statx);
     }
 
     /**
@@ -73,16 +73,18 @@ public final class LowerFile {
 
     /** Sets the twelve bits of the permissions; a symlink has none that can be set. */
     public static int setMode(int descriptor, int mode) {
-        return Attributes.mode(Scratch.mine().descriptorPath(descriptor), mode);
+        return AttributeCalls.mode(Scratch.mine().descriptorPath(descriptor), mode);
     }
 
     /** Sets owner and group; -1 leaves one as it is. The kernel clears set-user-ID. */
     public static int setOwner(int descriptor, int uid, int gid) {
         long empty = Scratch.mine().path(LowerTree.EMPTY);
-        return Attributes.owner(descriptor, empty, uid, gid, Directories.EMPTY_PATH);
+        return AttributeCalls.owner(descriptor, empty, uid, gid, Directories.EMPTY_PATH);
     }
 
-    /** Sets both times, given as seconds and nanoseconds, or as {@link Attributes#OMIT} or NOW. */
+    /**
+     * Sets both times, given as seconds and nanoseconds, or as {@link AttributeCalls#OMIT} or NOW.
+     */
     public static int setTimes(
             int descriptor, long atimeSeconds, int atimeNanos, long mtimeSeconds, int mtimeNanos) {
         Scratch scratch = Scratch.mine();
@@ -91,7 +93,7 @@ public final class LowerFile {
         Memory.putLong(times + 8, atimeNanos);
         Memory.putLong(times + 16, mtimeSeconds);
         Memory.putLong(times + 24, mtimeNanos);
-        return Attributes.times(scratch.descriptorPath(descriptor), times);
+        return AttributeCalls.times(scratch.descriptorPath(descriptor), times);
     }
 
     /** Sets both times, given as nanoseconds since the epoch. */
@@ -114,7 +116,8 @@ public final class LowerFile {
         long room = scratch.value();
         Memory.put(room, value);
         long path = scratch.descriptorPath(descriptor);
-        return Attributes.setExtended(path, scratch.secondPath(name), room, value.length, flags);
+        return AttributeCalls.setExtended(
+                path, scratch.secondPath(name), room, value.length, flags);
     }
 
     /**
@@ -124,7 +127,7 @@ public final class LowerFile {
     public static int extended(int descriptor, byte[] name, long address, int room) {
         Scratch scratch = Scratch.mine();
         long path = scratch.descriptorPath(descriptor);
-        return Attributes.extended(path, scratch.secondPath(name), address, room);
+        return AttributeCalls.extended(path, scratch.secondPath(name), address, room);
     }
 
     /**
@@ -132,13 +135,14 @@ public final class LowerFile {
      * only returns their length.
      */
     public static int extendedNames(int descriptor, long address, int room) {
-        return Attributes.extendedNames(Scratch.mine().descriptorPath(descriptor), address, room);
+        return AttributeCalls.extendedNames(
+                Scratch.mine().descriptorPath(descriptor), address, room);
     }
 
     public static int removeExtended(int descriptor, byte[] name) {
         Scratch scratch = Scratch.mine();
         long path = scratch.descriptorPath(descriptor);
-        return Attributes.removeExtended(path, scratch.secondPath(name));
+        return AttributeCalls.removeExtended(path, scratch.secondPath(name));
     }
 
     /** Copies the target of a symlink, without a closing NUL. */

@@ -6,7 +6,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntUnaryOperator;
 import safekit.linux.file.InodeId;
 import safekit.linux.file.LowerFile;
-import safekit.linux.sys.Attributes;
+import safekit.linux.sys.AttributeCalls;
 import safekit.linux.sys.Errno;
 import safekit.linux.sys.Memory;
 import safekit.linux.sys.Scratch;
@@ -200,14 +200,14 @@ final class AttributeRequests {
 
     private static int nanos(int valid, int given, int now, int nanos) {
         if ((valid & given) == 0) {
-            return Attributes.OMIT;
+            return AttributeCalls.OMIT;
         }
-        return (valid & now) != 0 ? Attributes.NOW : nanos;
+        return (valid & now) != 0 ? AttributeCalls.NOW : nanos;
     }
 
     private static int answered(Exchange x) {
         x.answer.attributes(x.status);
-        return Answer.ATTRIBUTES_BYTES;
+        return AnswerBuffer.ATTRIBUTES_BYTES;
     }
 
     int readLink(Exchange x) {
@@ -339,7 +339,7 @@ final class AttributeRequests {
 
     int space(Exchange x) {
         long from = Scratch.mine().structure();
-        int result = Attributes.space(served.tree.descriptor(), from);
+        int result = AttributeCalls.space(served.tree.descriptor(), from);
         if (result < 0) {
             return result;
         }

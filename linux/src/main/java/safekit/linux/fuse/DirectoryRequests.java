@@ -29,7 +29,7 @@ final class DirectoryRequests {
         }
         served.openFiles.add(descriptor);
         x.answer.open(0, descriptor, FileRequests.KEEP_CACHE | CACHE_DIRECTORY, 0);
-        return Answer.OPEN_BYTES;
+        return AnswerBuffer.OPEN_BYTES;
     }
 
     int read(Exchange x) {
@@ -91,7 +91,7 @@ final class DirectoryRequests {
      * attributes.
      */
     private int withAttributes(Exchange x, int directory, int used, int size) {
-        int header = Answer.ENTRY_BYTES;
+        int header = AnswerBuffer.ENTRY_BYTES;
         if (size - used < header) {
             return 0;
         }

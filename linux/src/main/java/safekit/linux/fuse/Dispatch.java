@@ -40,53 +40,53 @@ final class Dispatch {
     }
 
     private static boolean isAwaited(int opcode) {
-        return opcode != Opcode.FORGET
-                && opcode != Opcode.BATCH_FORGET
-                && opcode != Opcode.INTERRUPT;
+        return opcode != FuseOpcode.FORGET
+                && opcode != FuseOpcode.BATCH_FORGET
+                && opcode != FuseOpcode.INTERRUPT;
     }
 
     private int result(Exchange x) {
         return switch (x.request.opcode()) {
-            case Opcode.READ -> files.read(x);
-            case Opcode.WRITE -> files.write(x);
-            case Opcode.FSYNC, Opcode.FSYNCDIR -> files.sync(x);
-            case Opcode.LOOKUP -> names.lookup(x);
-            case Opcode.GETATTR -> attributes.attributes(x);
-            case Opcode.SETATTR -> attributes.setAttributes(x);
-            case Opcode.OPEN -> files.open(x);
-            case Opcode.RELEASE, Opcode.RELEASEDIR -> files.release(x);
-            case Opcode.OPENDIR -> directories.open(x);
-            case Opcode.READDIR -> directories.read(x);
-            case Opcode.READDIRPLUS -> directories.readWithAttributes(x);
-            case Opcode.FORGET -> names.forget(x);
-            case Opcode.BATCH_FORGET -> names.batchForget(x);
-            case Opcode.FALLOCATE -> files.allocate(x);
-            case Opcode.LSEEK -> files.seek(x);
-            case Opcode.SYNCFS -> files.syncTree(x);
-            case Opcode.STATFS -> attributes.space(x);
-            case Opcode.READLINK -> attributes.readLink(x);
-            case Opcode.INIT -> Negotiation.answer(x, served);
-            case Opcode.DESTROY, Opcode.INTERRUPT -> 0;
+            case FuseOpcode.READ -> files.read(x);
+            case FuseOpcode.WRITE -> files.write(x);
+            case FuseOpcode.FSYNC, FuseOpcode.FSYNCDIR -> files.sync(x);
+            case FuseOpcode.LOOKUP -> names.lookup(x);
+            case FuseOpcode.GETATTR -> attributes.attributes(x);
+            case FuseOpcode.SETATTR -> attributes.setAttributes(x);
+            case FuseOpcode.OPEN -> files.open(x);
+            case FuseOpcode.RELEASE, FuseOpcode.RELEASEDIR -> files.release(x);
+            case FuseOpcode.OPENDIR -> directories.open(x);
+            case FuseOpcode.READDIR -> directories.read(x);
+            case FuseOpcode.READDIRPLUS -> directories.readWithAttributes(x);
+            case FuseOpcode.FORGET -> names.forget(x);
+            case FuseOpcode.BATCH_FORGET -> names.batchForget(x);
+            case FuseOpcode.FALLOCATE -> files.allocate(x);
+            case FuseOpcode.LSEEK -> files.seek(x);
+            case FuseOpcode.SYNCFS -> files.syncTree(x);
+            case FuseOpcode.STATFS -> attributes.space(x);
+            case FuseOpcode.READLINK -> attributes.readLink(x);
+            case FuseOpcode.INIT -> Negotiation.answer(x, served);
+            case FuseOpcode.DESTROY, FuseOpcode.INTERRUPT -> 0;
             default -> rare(x);
         };
     }
 
     private int rare(Exchange x) {
         return switch (x.request.opcode()) {
-            case Opcode.CREATE -> names.create(x);
-            case Opcode.TMPFILE -> names.temporaryFile(x);
-            case Opcode.MKDIR -> names.makeDirectory(x);
-            case Opcode.MKNOD -> names.makeNode(x);
-            case Opcode.SYMLINK -> names.makeSymlink(x);
-            case Opcode.LINK -> names.link(x);
-            case Opcode.UNLINK -> names.unlink(x);
-            case Opcode.RMDIR -> names.removeDirectory(x);
-            case Opcode.RENAME -> names.rename(x);
-            case Opcode.RENAME2 -> names.rename2(x);
-            case Opcode.SETXATTR -> attributes.setExtended(x);
-            case Opcode.GETXATTR -> attributes.extended(x);
-            case Opcode.LISTXATTR -> attributes.extendedNames(x);
-            case Opcode.REMOVEXATTR -> attributes.removeExtended(x);
+            case FuseOpcode.CREATE -> names.create(x);
+            case FuseOpcode.TMPFILE -> names.temporaryFile(x);
+            case FuseOpcode.MKDIR -> names.makeDirectory(x);
+            case FuseOpcode.MKNOD -> names.makeNode(x);
+            case FuseOpcode.SYMLINK -> names.makeSymlink(x);
+            case FuseOpcode.LINK -> names.link(x);
+            case FuseOpcode.UNLINK -> names.unlink(x);
+            case FuseOpcode.RMDIR -> names.removeDirectory(x);
+            case FuseOpcode.RENAME -> names.rename(x);
+            case FuseOpcode.RENAME2 -> names.rename2(x);
+            case FuseOpcode.SETXATTR -> attributes.setExtended(x);
+            case FuseOpcode.GETXATTR -> attributes.extended(x);
+            case FuseOpcode.LISTXATTR -> attributes.extendedNames(x);
+            case FuseOpcode.REMOVEXATTR -> attributes.removeExtended(x);
             // The kernel remembers this answer and does without, or does it itself: FLUSH, ACCESS,
             // COPY_FILE_RANGE, STATX, POLL, BMAP, IOCTL (ENOTTY for the application).
             default -> -Errno.ENOSYS;

@@ -44,11 +44,11 @@ final class Exchange {
     private final MemorySegment buffers = Arena.ofAuto().allocate(2 * BUFFER_BYTES, ALIGNMENT);
     private MemorySegment written = MemorySegment.NULL;
     private boolean changing;
-    private boolean taking;
+    private boolean actsAsCaller;
 
     final long requestAddress = buffers.address();
     final Request request = new Request();
-    final Answer answer;
+    final AnswerBuffer answer;
     final Change change = new Change();
     final FileStatus status = new FileStatus();
     final DirectoryEntries entries = new DirectoryEntries();
@@ -60,13 +60,13 @@ final class Exchange {
         this.channel = channel;
         space = new FreeSpace(served.tree);
         long seconds = served.options.cacheTime().toSeconds();
-        answer = new Answer(requestAddress + BUFFER_BYTES, BUFFER_BYTES, seconds);
+        answer = new AnswerBuffer(requestAddress + BUFFER_BYTES, BUFFER_BYTES, seconds);
     }
 
     /** Answers with this errno, or with a body of this length. */
     void reply(long unique, int result) {
         int errno = result < 0 ? -result : 0;
-        int length = Answer.header(answer.address, unique, errno, Math.max(result, 0));
+        int length = AnswerBuffer.header(answer.address, unique, errno, Math.max(result, 0));
         channel.write(answer.address, length);
     }
 
@@ -84,20 +84,20 @@ final class Exchange {
     /**
      * Announces that the next system call takes so many bytes of the disk. When only the blocks may
      * be left that the file system keeps for root, this thread acts as the caller until {@link
-     * #taken}, so that an ordinary user cannot use them up.
+     * #endAllocation}, so that an ordinary user cannot use them up.
      */
-    void taking(long bytes) {
-        taking = request.uid() != 0 && space.isShort(bytes);
-        if (taking) {
+    void beginAllocation(long bytes) {
+        actsAsCaller = request.uid() != 0 && space.isShort(bytes);
+        if (actsAsCaller) {
             credentials.assume(request.uid(), request.gid(), 0);
         }
     }
 
-    /** Ends what {@link #taking} began. */
-    void taken() {
-        if (taking) {
+    /** Ends what {@link #beginAllocation} began. */
+    void endAllocation() {
+        if (actsAsCaller) {
             credentials.restore(request.uid(), request.gid());
-            taking = false;
+            actsAsCaller = false;
         }
     }
 

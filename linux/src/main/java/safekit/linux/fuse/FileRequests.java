@@ -57,10 +57,10 @@ final class FileRequests {
         served.unnamed.opened(file.inode());
         opened(x, 0, file, descriptor);
         if ((flags & OpenFlags.TRUNCATE) == 0) {
-            return Answer.OPEN_BYTES;
+            return AnswerBuffer.OPEN_BYTES;
         }
         int kills = openFlags & OPEN_KILLS_PRIVILEGES;
-        return truncate(x, file, descriptor, kills, () -> Answer.OPEN_BYTES);
+        return truncate(x, file, descriptor, kills, () -> AnswerBuffer.OPEN_BYTES);
     }
 
     /**
@@ -189,9 +189,9 @@ final class FileRequests {
 
     private static int written(Exchange x, int descriptor, long data, long offset) {
         int size = x.request.intAt(16);
-        x.taking(size);
+        x.beginAllocation(size);
         long count = LowerFile.write(descriptor, data, size, offset);
-        x.taken();
+        x.endAllocation();
         // Nobody asks for the times here: since Linux 6.13 a time that was looked at makes the next
         // write change the inode, and each fsync then waits for a commit of the journal.
         if (count < 0) {
@@ -252,9 +252,9 @@ final class FileRequests {
                 return -refused;
             }
             long size = x.status.size;
-            x.taking(length);
+            x.beginAllocation(length);
             int result = Files.allocate(descriptor, mode, offset, length);
-            x.taken();
+            x.endAllocation();
             if (result < 0) {
                 boolean undone = hasSize(x, descriptor, size);
                 x.change.uncertain = !undone || (removesData(mode) && !isRefusal(-result));
@@ -324,7 +324,7 @@ final class FileRequests {
      * read from /proc.
      */
     private static boolean isMember(Exchange x, int group) {
-        return x.request.gid() == group || Groups.of(x.request.pid()).contains(group);
+        return x.request.gid() == group || SupplementaryGroups.of(x.request.pid()).contains(group);
     }
 
     int release(Exchange x) {

@@ -1,7 +1,7 @@
 package safekit.linux.fuse;
 
 import safekit.linux.file.LowerTree;
-import safekit.linux.sys.Attributes;
+import safekit.linux.sys.AttributeCalls;
 import safekit.linux.sys.Memory;
 import safekit.linux.sys.Scratch;
 
@@ -42,7 +42,7 @@ final class FreeSpace {
      */
     private long available() {
         long space = Scratch.mine().structure();
-        int result = Attributes.space(tree.descriptor(), space);
+        int result = AttributeCalls.space(tree.descriptor(), space);
         return result < 0 ? 0 : Memory.longAt(space + 8) * Memory.longAt(space + 32);
     }
 }

@@ -14,7 +14,7 @@ import safekit.linux.mount.FuseConnections;
 import safekit.linux.mount.Mount;
 import safekit.linux.mount.MountCalls;
 import safekit.linux.mount.MountTable;
-import safekit.linux.sys.Attributes;
+import safekit.linux.sys.AttributeCalls;
 import safekit.linux.sys.CallFailed;
 import safekit.linux.sys.Errno;
 import safekit.linux.sys.Memory;
@@ -259,7 +259,7 @@ public final class FuseMount implements Closeable {
      */
     private static long restrictions(LowerTree tree) {
         long space = Scratch.mine().structure();
-        int result = Attributes.space(tree.descriptor(), space);
+        int result = AttributeCalls.space(tree.descriptor(), space);
         return result < 0 ? 0 : Memory.longAt(space + SPACE_FLAGS) & RESTRICTIONS;
     }
 }

@@ -30,7 +30,7 @@ final class NameRequests {
         int result = tree.lookup(parent, x.request.nameAt(0), x.status);
         if (result == -Errno.ENOENT) {
             x.answer.noEntry(0);
-            return Answer.ENTRY_BYTES;
+            return AnswerBuffer.ENTRY_BYTES;
         }
         return result < 0 ? result : entry(x);
     }
@@ -334,8 +334,8 @@ final class NameRequests {
 
     private int entryAndOpen(Exchange x, int descriptor) {
         entry(x);
-        files.opened(x, Answer.ENTRY_BYTES, x.status.id(), descriptor);
-        return Answer.ENTRY_BYTES + Answer.OPEN_BYTES;
+        files.opened(x, AnswerBuffer.ENTRY_BYTES, x.status.id(), descriptor);
+        return AnswerBuffer.ENTRY_BYTES + AnswerBuffer.OPEN_BYTES;
     }
 
     private int describedEntry(Exchange x) {
@@ -349,6 +349,6 @@ final class NameRequests {
             served.inodes.remember(node, x.status.generation);
         }
         x.answer.entry(0, node, x.status);
-        return Answer.ENTRY_BYTES;
+        return AnswerBuffer.ENTRY_BYTES;
     }
 }

@@ -11,7 +11,8 @@ import safekit.linux.sys.Memory;
  */
 final class PendingReply implements Reply {
     /** The largest answer to a change: that of CREATE. */
-    static final int BYTES = Answer.HEADER_BYTES + Answer.ENTRY_BYTES + Answer.OPEN_BYTES;
+    static final int BYTES =
+            AnswerBuffer.HEADER_BYTES + AnswerBuffer.ENTRY_BYTES + AnswerBuffer.OPEN_BYTES;
 
     private final ReplyPool pool;
     private final MemorySegment memory = Arena.ofAuto().allocate(BYTES, 8);
@@ -30,8 +31,8 @@ final class PendingReply implements Reply {
     synchronized void prepare(Channel to, long newUnique, int errno, long body, int bodyBytes) {
         channel = to;
         unique = newUnique;
-        Memory.copy(body, address + Answer.HEADER_BYTES, bodyBytes);
-        length = Answer.header(address, unique, errno, bodyBytes);
+        Memory.copy(body, address + AnswerBuffer.HEADER_BYTES, bodyBytes);
+        length = AnswerBuffer.header(address, unique, errno, bodyBytes);
         pending = true;
     }
 
@@ -52,7 +53,7 @@ final class PendingReply implements Reply {
             }
             pending = false;
             if (errno != 0) {
-                length = Answer.header(address, unique, errno, 0);
+                length = AnswerBuffer.header(address, unique, errno, 0);
             }
             channel.write(address, length);
             channel = none;

@@ -50,7 +50,7 @@ public record Interfaces(List<Interface> all) {
 
     private static void readAddress(ByteBuffer body, Map<Integer, List<InterfaceAddress>> found)
             throws IOException {
-        var attributes = Attributes.read(body, ADDRESS_HEADER);
+        var attributes = NetlinkAttributes.read(body, ADDRESS_HEADER);
         byte[] local = attributes.bytes(ADDRESS_LOCAL);
         byte[] address = local == null ? attributes.bytes(ADDRESS_REMOTE) : local;
         if (address == null) {
@@ -67,7 +67,7 @@ public record Interfaces(List<Interface> all) {
 
     private static Interface readLink(
             ByteBuffer body, Map<Integer, List<InterfaceAddress>> addresses) {
-        var attributes = Attributes.read(body, LINK_HEADER);
+        var attributes = NetlinkAttributes.read(body, LINK_HEADER);
         byte[] mac = attributes.bytes(LINK_ADDRESS);
         boolean hasMac = mac != null && mac.length == MacAddress.LENGTH;
         int index = body.getInt(4);

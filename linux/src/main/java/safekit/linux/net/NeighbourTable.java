@@ -36,7 +36,7 @@ public final class NeighbourTable {
         try (var netlink = Netlink.route()) {
             ByteBuffer everyFamily = Netlink.body().position(HEADER);
             for (ByteBuffer body : netlink.dump("list neighbours", GET_NEIGHBOUR, everyFamily)) {
-                var attributes = Attributes.read(body, HEADER);
+                var attributes = NetlinkAttributes.read(body, HEADER);
                 byte[] address = attributes.bytes(ADDRESS);
                 byte[] mac = attributes.bytes(MAC);
                 boolean here = index == EVERYWHERE || body.getInt(4) == index;

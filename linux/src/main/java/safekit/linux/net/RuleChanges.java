@@ -33,7 +33,7 @@ public final class RuleChanges implements AutoCloseable {
     public int count() throws IOException {
         ByteBuffer any = ByteBuffer.allocate(HEADER).position(HEADER);
         ByteBuffer answer = netlink.ask("number of rule changes", GET_GENERATION, any);
-        byte[] number = Attributes.read(answer, HEADER).bytes(GENERATION);
+        byte[] number = NetlinkAttributes.read(answer, HEADER).bytes(GENERATION);
         if (number == null || number.length < 4) {
             throw new IOException("the kernel does not say how often the rules changed");
         }

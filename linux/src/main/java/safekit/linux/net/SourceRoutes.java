@@ -47,9 +47,9 @@ final class SourceRoutes {
     /** A route of the main table: its fixed header and its attributes. */
     private static final class Route {
         private final byte[] header;
-        private final Attributes attributes;
+        private final NetlinkAttributes attributes;
 
-        private Route(byte[] header, Attributes attributes) {
+        private Route(byte[] header, NetlinkAttributes attributes) {
             this.header = header;
             this.attributes = attributes;
         }
@@ -57,7 +57,7 @@ final class SourceRoutes {
         static Route read(ByteBuffer body) {
             var header = new byte[HEADER];
             body.get(0, header);
-            return new Route(header, Attributes.read(body, HEADER));
+            return new Route(header, NetlinkAttributes.read(body, HEADER));
         }
 
         int prefixLength() {

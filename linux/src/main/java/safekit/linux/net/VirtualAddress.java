@@ -125,7 +125,7 @@ public record VirtualAddress(
         }
         SourceRoutes.restore(link, address);
         keepOthers(link);
-        var attributes = new Attributes().put(LOCAL, address.getAddress());
+        var attributes = new NetlinkAttributes().put(LOCAL, address.getAddress());
         try (var netlink = Netlink.route()) {
             netlink.change("remove " + this, DELETE_ADDRESS, 0, body(link, attributes));
             return true;
@@ -168,7 +168,7 @@ public record VirtualAddress(
         return Interfaces.read().owning(address) != null;
     }
 
-    private ByteBuffer body(Interface link, Attributes attributes) {
+    private ByteBuffer body(Interface link, NetlinkAttributes attributes) {
         ByteBuffer body = Netlink.body();
         body.put((byte) family(address)).put((byte) prefixLength);
         body.put((byte) NO_DUPLICATE_DETECTION).put((byte) 0).putInt(link.index());
@@ -176,9 +176,9 @@ public record VirtualAddress(
         return body;
     }
 
-    private Attributes attributes() {
+    private NetlinkAttributes attributes() {
         byte[] bytes = address.getAddress();
-        var attributes = new Attributes().put(LOCAL, bytes).put(REMOTE, bytes);
+        var attributes = new NetlinkAttributes().put(LOCAL, bytes).put(REMOTE, bytes);
         attributes.put(PROTOCOL, new byte[] {(byte) MARK});
         if (family(address) == FAMILY_6) {
             attributes.put(FLAGS, NO_DUPLICATE_DETECTION | NO_PREFIX_ROUTE);

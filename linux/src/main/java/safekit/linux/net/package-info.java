@@ -20,7 +20,7 @@
  *       safekit.linux.net.RuleChanges}: whether somebody touched them; {@link
  *       safekit.linux.net.Promiscuous}: an interface that takes every frame.
  *   <li>{@link safekit.linux.net.LocalDatagram}: a message to another program of this machine.
- *   <li>{@code Netlink}, {@code Attributes}: the kernel's request protocol.
+ *   <li>{@code Netlink}, {@code NetlinkAttributes}: the kernel's request protocol.
  * </ul>
  */
 package safekit.linux.net;

@@ -90,15 +90,15 @@ final class Conversation {
         }
 
         long longAt(int offset) {
-            return bytes.getLong(Answer.HEADER_BYTES + offset);
+            return bytes.getLong(AnswerBuffer.HEADER_BYTES + offset);
         }
 
         int intAt(int offset) {
-            return bytes.getInt(Answer.HEADER_BYTES + offset);
+            return bytes.getInt(AnswerBuffer.HEADER_BYTES + offset);
         }
 
         int length() {
-            return bytes.capacity() - Answer.HEADER_BYTES;
+            return bytes.capacity() - AnswerBuffer.HEADER_BYTES;
         }
     }
 }

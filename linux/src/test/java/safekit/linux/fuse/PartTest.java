@@ -74,8 +74,8 @@ class PartTest {
     void a_file_that_fills_the_disk_keeps_its_size() throws IOException {
         var kernel = new Conversation(tree, sink);
         Answered made = create(kernel);
-        byte[] request = body(made.longAt(Answer.ENTRY_BYTES), 0L, 10 * DISK_BYTES, 0, 0);
-        Answered answer = kernel.ask(Opcode.FALLOCATE, made.longAt(0), request);
+        byte[] request = body(made.longAt(AnswerBuffer.ENTRY_BYTES), 0L, 10 * DISK_BYTES, 0, 0);
+        Answered answer = kernel.ask(FuseOpcode.FALLOCATE, made.longAt(0), request);
         assertThat(answer.errno()).isEqualTo(Errno.ENOSPC);
         assertThat(Files.size(disk.resolve("f"))).isZero();
         assertThat(sink.heard).isEqualTo("ALLOCATE " + Errno.ENOSPC);
@@ -99,8 +99,10 @@ class PartTest {
         while (true) {
             long end = Files.size(disk.resolve("f"));
             byte[] data = new byte[1 << 15];
-            Object[] parts = {made.longAt(Answer.ENTRY_BYTES), end, data.length, 0, 0L, 0, 0, data};
-            byte[] request = kernel.request(Opcode.WRITE, made.longAt(0), body(parts));
+            Object[] parts = {
+                made.longAt(AnswerBuffer.ENTRY_BYTES), end, data.length, 0, 0L, 0, 0, data
+            };
+            byte[] request = kernel.request(FuseOpcode.WRITE, made.longAt(0), body(parts));
             Conversation.buffer(4).putInt(user).flip().get(request, 24, 4);
             int errno = new Answered(kernel.handle(request)).errno();
             if (errno != 0) {
@@ -113,11 +115,11 @@ class PartTest {
     void the_owner_is_told_when_the_mode_is_refused() throws IOException {
         var kernel = new Conversation(tree, sink);
         // A symlink has an owner, but its mode cannot be changed.
-        long node = kernel.ask(Opcode.SYMLINK, ROOT, body("s", "t")).longAt(0);
+        long node = kernel.ask(FuseOpcode.SYMLINK, ROOT, body("s", "t")).longAt(0);
         byte[] request = new byte[88];
         Conversation.buffer(4).putInt(1 | 2).flip().get(request, 0, 4);
         Conversation.buffer(4).putInt(1234).flip().get(request, 76, 4);
-        Answered answer = kernel.ask(Opcode.SETATTR, node, request);
+        Answered answer = kernel.ask(FuseOpcode.SETATTR, node, request);
         assertThat(answer.errno()).isEqualTo(Errno.EOPNOTSUPP);
         assertThat(sink.heard).isEqualTo("ATTRIBUTES 0");
         kernel.served.close();
@@ -126,14 +128,17 @@ class PartTest {
     @Test
     void a_directory_that_cannot_be_looked_up_is_uncertain() throws IOException {
         var kernel = new Conversation(tree, sink);
-        assertThat(kernel.ask(Opcode.MKDIR, ROOT, body(0755, 0, "before")).errno()).isZero();
+        assertThat(kernel.ask(FuseOpcode.MKDIR, ROOT, body(0755, 0, "before")).errno()).isZero();
         // Making a file needs no descriptor, looking it up needs one.
         int errno =
                 limited(
                                 lowest -> lowest,
                                 () ->
                                         List.of(
-                                                kernel.ask(Opcode.MKDIR, ROOT, body(0755, 0, "d"))
+                                                kernel.ask(
+                                                                FuseOpcode.MKDIR,
+                                                                ROOT,
+                                                                body(0755, 0, "d"))
                                                         .errno()))
                         .getFirst();
         assertThat(errno).isEqualTo(Errno.EMFILE);
@@ -152,11 +157,11 @@ class PartTest {
                         lowest -> 2 * lowest,
                         () -> {
                             var kernel = new Conversation(tree, sink);
-                            kernel.ask(Opcode.LOOKUP, ROOT, body("f"));
-                            Answered opened = kernel.ask(Opcode.OPEN, node, body(0, 0));
-                            Answered listed = kernel.ask(Opcode.OPENDIR, ROOT, body(0, 0));
+                            kernel.ask(FuseOpcode.LOOKUP, ROOT, body("f"));
+                            Answered opened = kernel.ask(FuseOpcode.OPEN, node, body(0, 0));
+                            Answered listed = kernel.ask(FuseOpcode.OPENDIR, ROOT, body(0, 0));
                             byte[] request = body(OpenFlags.READ_WRITE, 0100644, 022, 0, "g");
-                            Answered made = kernel.ask(Opcode.CREATE, ROOT, request);
+                            Answered made = kernel.ask(FuseOpcode.CREATE, ROOT, request);
                             return List.of(opened.errno(), listed.errno(), made.errno());
                         });
         assertThat(errors).containsOnly(Errno.ENFILE).hasSize(3);
@@ -185,7 +190,7 @@ class PartTest {
 
     private static Answered create(Conversation kernel) {
         byte[] request = body(OpenFlags.READ_WRITE | OpenFlags.CREATE, 0100644, 022, 0, "f");
-        Answered made = kernel.ask(Opcode.CREATE, ROOT, request);
+        Answered made = kernel.ask(FuseOpcode.CREATE, ROOT, request);
         assertThat(made.errno()).isZero();
         return made;
     }

@@ -43,7 +43,7 @@ class ProtocolTest {
 
     @Test
     void negotiates_what_it_needs() {
-        Answered answer = kernel.ask(Opcode.INIT, 0, body(7, 45, 131072, -1, -1, new byte[44]));
+        Answered answer = kernel.ask(FuseOpcode.INIT, 0, body(7, 45, 131072, -1, -1, new byte[44]));
         assertThat(answer.errno()).isZero();
         assertThat(answer.intAt(0)).isEqualTo(7);
         assertThat(answer.intAt(4)).isEqualTo(45);
@@ -57,30 +57,31 @@ class ProtocolTest {
 
     @Test
     void takes_passthrough_and_a_last_resort_where_the_kernel_has_them() {
-        Answered answer = kernel.ask(Opcode.INIT, 0, body(7, 45, 131072, -1, -1, new byte[44]));
+        Answered answer = kernel.ask(FuseOpcode.INIT, 0, body(7, 45, 131072, -1, -1, new byte[44]));
         assertThat(answer.intAt(32)).isEqualTo(1 << 5 | 1 << 10);
         assertThat(answer.intAt(36)).as("max_stack_depth").isEqualTo(1);
         assertThat(answer.intAt(40) & 0xffff).as("request_timeout").isEqualTo(600);
-        Answered old = kernel.ask(Opcode.INIT, 0, body(7, 31, 131072, ~(1 << 30), new byte[48]));
+        Answered old =
+                kernel.ask(FuseOpcode.INIT, 0, body(7, 31, 131072, ~(1 << 30), new byte[48]));
         assertThat(old.intAt(32)).isZero();
     }
 
     @Test
     void takes_only_flags_that_are_offered() {
-        Answered answer = kernel.ask(Opcode.INIT, 0, body(7, 31, 131072, 1 << 5, new byte[48]));
+        Answered answer = kernel.ask(FuseOpcode.INIT, 0, body(7, 31, 131072, 1 << 5, new byte[48]));
         assertThat(answer.intAt(12)).isEqualTo(1 << 5);
         assertThat(answer.intAt(4)).isEqualTo(31);
     }
 
     @Test
     void refuses_an_old_kernel() {
-        Answered answer = kernel.ask(Opcode.INIT, 0, body(7, 8, 0, 0));
+        Answered answer = kernel.ask(FuseOpcode.INIT, 0, body(7, 8, 0, 0));
         assertThat(answer.errno()).isEqualTo(Errno.EPROTO);
     }
 
     @Test
     void asks_a_newer_major_version_for_its_own() {
-        Answered answer = kernel.ask(Opcode.INIT, 0, body(8, 0, 0, 0));
+        Answered answer = kernel.ask(FuseOpcode.INIT, 0, body(8, 0, 0, 0));
         assertThat(answer.errno()).isZero();
         assertThat(answer.intAt(0)).isEqualTo(7);
     }
@@ -89,14 +90,16 @@ class ProtocolTest {
     void makes_writes_and_reads_a_file() throws IOException {
         long[] made = create("f");
         byte[] text = "some text".getBytes(StandardCharsets.US_ASCII);
-        Answered written = kernel.ask(Opcode.WRITE, made[0], write(made[1], 3, text));
+        Answered written = kernel.ask(FuseOpcode.WRITE, made[0], write(made[1], 3, text));
         assertThat(written.errno()).isZero();
         assertThat(written.intAt(0)).isEqualTo(text.length);
-        Answered read = kernel.ask(Opcode.READ, made[0], body(made[1], 0L, 100, 0, 0L, 0, 0));
+        Answered read = kernel.ask(FuseOpcode.READ, made[0], body(made[1], 0L, 100, 0, 0L, 0, 0));
         assertThat(read.length()).isEqualTo(12);
         assertThat(Files.readAllBytes(directory.resolve("f"))).hasSize(12).endsWith(text);
-        assertThat(kernel.ask(Opcode.RELEASE, made[0], body(made[1], 0L, 0L)).errno()).isZero();
-        assertThat(kernel.ask(Opcode.READ, made[0], body(made[1], 0L, 100, 0, 0L, 0, 0)).errno())
+        assertThat(kernel.ask(FuseOpcode.RELEASE, made[0], body(made[1], 0L, 0L)).errno()).isZero();
+        assertThat(
+                        kernel.ask(FuseOpcode.READ, made[0], body(made[1], 0L, 100, 0, 0L, 0, 0))
+                                .errno())
                 .isEqualTo(Errno.EBADF);
     }
 
@@ -111,9 +114,9 @@ class ProtocolTest {
             Files.writeString(directory.resolve(name), "text");
             Files.setAttribute(directory.resolve(name), "lastAccessTime", old);
         }
-        long file = kernel.ask(Opcode.LOOKUP, ROOT, body("f")).longAt(0);
-        long reader = kernel.ask(Opcode.OPEN, file, body(0, 0)).longAt(0);
-        kernel.ask(Opcode.READ, file, body(reader, 0L, 100, 0, 0L, 0, 0));
+        long file = kernel.ask(FuseOpcode.LOOKUP, ROOT, body("f")).longAt(0);
+        long reader = kernel.ask(FuseOpcode.OPEN, file, body(0, 0)).longAt(0);
+        kernel.ask(FuseOpcode.READ, file, body(reader, 0L, 100, 0, 0L, 0, 0));
         Files.readString(directory.resolve("plain"));
         assertThat(accessed("f").equals(old)).isEqualTo(accessed("plain").equals(old));
     }
@@ -130,11 +133,12 @@ class ProtocolTest {
         LowerTree small = LowerTree.open(directory);
         var server = new Conversation(small, new PassthroughSink());
         try {
-            Answered made = server.ask(Opcode.CREATE, ROOT, body(2, 0100644, 0, 0, "f"));
+            Answered made = server.ask(FuseOpcode.CREATE, ROOT, body(2, 0100644, 0, 0, "f"));
             byte[] request = write(made.longAt(128), 0, new byte[50_000]);
-            assertThat(server.ask(Opcode.WRITE, made.longAt(0), request).intAt(0)).isEqualTo(16384);
+            assertThat(server.ask(FuseOpcode.WRITE, made.longAt(0), request).intAt(0))
+                    .isEqualTo(16384);
             request[20] = 1;
-            assertThat(server.ask(Opcode.WRITE, made.longAt(0), request).errno())
+            assertThat(server.ask(FuseOpcode.WRITE, made.longAt(0), request).errno())
                     .isEqualTo(Errno.ENOSPC);
         } finally {
             server.served.close();
@@ -145,20 +149,20 @@ class ProtocolTest {
 
     @Test
     void a_hole_that_may_be_mapped_is_told_as_data() {
-        Answered made = kernel.ask(Opcode.CREATE, ROOT, body(2, 0100644, 0, 0, "f"));
+        Answered made = kernel.ask(FuseOpcode.CREATE, ROOT, body(2, 0100644, 0, 0, "f"));
         long file = made.longAt(0);
         long writer = made.longAt(128);
-        kernel.ask(Opcode.WRITE, file, write(writer, 1 << 20, new byte[4096]));
-        long reader = kernel.ask(Opcode.OPEN, file, body(0, 0)).longAt(0);
+        kernel.ask(FuseOpcode.WRITE, file, write(writer, 1 << 20, new byte[4096]));
+        long reader = kernel.ask(FuseOpcode.OPEN, file, body(0, 0)).longAt(0);
         byte[] data = body(reader, 0L, 3, 0);
         byte[] hole = body(reader, 0L, 4, 0);
-        assertThat(kernel.ask(Opcode.LSEEK, file, data).longAt(0)).isZero();
-        assertThat(kernel.ask(Opcode.LSEEK, file, hole).longAt(0)).isEqualTo((1 << 20) + 4096);
-        assertThat(kernel.ask(Opcode.LSEEK, file, body(reader, 2L << 20, 3, 0)).errno())
+        assertThat(kernel.ask(FuseOpcode.LSEEK, file, data).longAt(0)).isZero();
+        assertThat(kernel.ask(FuseOpcode.LSEEK, file, hole).longAt(0)).isEqualTo((1 << 20) + 4096);
+        assertThat(kernel.ask(FuseOpcode.LSEEK, file, body(reader, 2L << 20, 3, 0)).errno())
                 .isEqualTo(Errno.ENXIO);
-        kernel.ask(Opcode.RELEASE, file, body(writer, 2, 0, 0L));
-        assertThat(kernel.ask(Opcode.LSEEK, file, data).longAt(0)).isEqualTo(1 << 20);
-        assertThat(kernel.ask(Opcode.LSEEK, file, hole).longAt(0)).isZero();
+        kernel.ask(FuseOpcode.RELEASE, file, body(writer, 2, 0, 0L));
+        assertThat(kernel.ask(FuseOpcode.LSEEK, file, data).longAt(0)).isEqualTo(1 << 20);
+        assertThat(kernel.ask(FuseOpcode.LSEEK, file, hole).longAt(0)).isZero();
     }
 
     @Test
@@ -170,7 +174,7 @@ class ProtocolTest {
         int memory = safekit.linux.sys.Files.open(-100, at, OpenFlags.CLOSE_ON_EXEC, 0);
         kernel.served.openFiles.add(memory);
         byte[] request = body((long) memory, endOfMapping() - 100, 200, 0, 0L, 0, 0);
-        assertThat(kernel.ask(Opcode.READ, made[0], request).errno()).isEqualTo(Errno.EIO);
+        assertThat(kernel.ask(FuseOpcode.READ, made[0], request).errno()).isEqualTo(Errno.EIO);
     }
 
     /** An address at which the memory of this process ends, with nothing behind it. */
@@ -191,11 +195,14 @@ class ProtocolTest {
         create("f");
         for (int flags : new int[] {3, 6, 7, 8}) {
             byte[] request = body(ROOT, flags, 0, "f", "g");
-            assertThat(kernel.ask(Opcode.RENAME2, ROOT, request).errno()).isEqualTo(Errno.EINVAL);
+            assertThat(kernel.ask(FuseOpcode.RENAME2, ROOT, request).errno())
+                    .isEqualTo(Errno.EINVAL);
         }
-        assertThat(kernel.ask(Opcode.RENAME2, ROOT, body(ROOT, 1, 0, "f", "g")).errno()).isZero();
+        assertThat(kernel.ask(FuseOpcode.RENAME2, ROOT, body(ROOT, 1, 0, "f", "g")).errno())
+                .isZero();
         assertThat(directory.toFile().list()).containsExactly("g");
-        assertThat(kernel.ask(Opcode.RENAME2, ROOT, body(ROOT, 4, 0, "g", "h")).errno()).isZero();
+        assertThat(kernel.ask(FuseOpcode.RENAME2, ROOT, body(ROOT, 4, 0, "g", "h")).errno())
+                .isZero();
         assertThat(directory.toFile().list()).containsExactlyInAnyOrder("g", "h");
     }
 
@@ -208,23 +215,25 @@ class ProtocolTest {
             assertThat(LowerFile.setExtended(tree.descriptor(), bytes, value, 0)).isZero();
         }
         String text = new String(own, StandardCharsets.US_ASCII);
-        assertThat(kernel.ask(Opcode.GETXATTR, ROOT, body(100, 0, text)).errno())
+        assertThat(kernel.ask(FuseOpcode.GETXATTR, ROOT, body(100, 0, text)).errno())
                 .isEqualTo(Errno.ENODATA);
-        assertThat(kernel.ask(Opcode.SETXATTR, ROOT, body(4, 0, text, value)).errno())
+        assertThat(kernel.ask(FuseOpcode.SETXATTR, ROOT, body(4, 0, text, value)).errno())
                 .isEqualTo(Errno.EPERM);
-        assertThat(kernel.ask(Opcode.REMOVEXATTR, ROOT, body(text)).errno()).isEqualTo(Errno.EPERM);
-        assertThat(kernel.ask(Opcode.LISTXATTR, ROOT, body(0, 0)).intAt(0)).isEqualTo(20);
-        assertThat(kernel.ask(Opcode.LISTXATTR, ROOT, body(19, 0)).errno()).isEqualTo(Errno.ERANGE);
-        byte[] names = kernel.handle(kernel.request(Opcode.LISTXATTR, ROOT, body(20, 0)));
-        assertThat(new String(names, Answer.HEADER_BYTES, 20, StandardCharsets.US_ASCII))
+        assertThat(kernel.ask(FuseOpcode.REMOVEXATTR, ROOT, body(text)).errno())
+                .isEqualTo(Errno.EPERM);
+        assertThat(kernel.ask(FuseOpcode.LISTXATTR, ROOT, body(0, 0)).intAt(0)).isEqualTo(20);
+        assertThat(kernel.ask(FuseOpcode.LISTXATTR, ROOT, body(19, 0)).errno())
+                .isEqualTo(Errno.ERANGE);
+        byte[] names = kernel.handle(kernel.request(FuseOpcode.LISTXATTR, ROOT, body(20, 0)));
+        assertThat(new String(names, AnswerBuffer.HEADER_BYTES, 20, StandardCharsets.US_ASCII))
                 .isIn("trusted.a\0trusted.z\0", "trusted.z\0trusted.a\0");
-        assertThat(kernel.ask(Opcode.GETXATTR, ROOT, body(0, 0, "trusted.a")).intAt(0))
+        assertThat(kernel.ask(FuseOpcode.GETXATTR, ROOT, body(0, 0, "trusted.a")).intAt(0))
                 .isEqualTo(4);
     }
 
     @Test
     void tells_the_kernel_to_remember_that_a_name_does_not_exist() {
-        Answered answer = kernel.ask(Opcode.LOOKUP, ROOT, body("nothing"));
+        Answered answer = kernel.ask(FuseOpcode.LOOKUP, ROOT, body("nothing"));
         assertThat(answer.errno()).isZero();
         assertThat(answer.longAt(0)).as("node").isZero();
         assertThat(answer.longAt(16)).as("seconds").isPositive();
@@ -233,14 +242,14 @@ class ProtocolTest {
     @Test
     void forgets_an_inode_when_the_kernel_does() {
         long[] made = create("f");
-        kernel.ask(Opcode.LOOKUP, ROOT, body("f"));
+        kernel.ask(FuseOpcode.LOOKUP, ROOT, body("f"));
         assertThat(kernel.served.inodes.size()).isEqualTo(1);
-        assertThat(kernel.handle(kernel.request(Opcode.FORGET, made[0], body(1L)))).isEmpty();
+        assertThat(kernel.handle(kernel.request(FuseOpcode.FORGET, made[0], body(1L)))).isEmpty();
         assertThat(kernel.served.inodes.size()).isEqualTo(1);
         byte[] batch = body(1, 0, made[0], 1L);
-        assertThat(kernel.handle(kernel.request(Opcode.BATCH_FORGET, 0, batch))).isEmpty();
+        assertThat(kernel.handle(kernel.request(FuseOpcode.BATCH_FORGET, 0, batch))).isEmpty();
         assertThat(kernel.served.inodes.size()).isZero();
-        assertThat(kernel.ask(Opcode.GETATTR, made[0], body(0, 0, 0L)).errno())
+        assertThat(kernel.ask(FuseOpcode.GETATTR, made[0], body(0, 0, 0L)).errno())
                 .isEqualTo(Errno.ESTALE);
     }
 
@@ -254,10 +263,10 @@ class ProtocolTest {
     @Test
     void does_not_leave_the_directory() {
         for (String name : new String[] {"..", ".", "", "a/b", "../x"}) {
-            assertThat(kernel.ask(Opcode.LOOKUP, ROOT, body(name)).errno())
+            assertThat(kernel.ask(FuseOpcode.LOOKUP, ROOT, body(name)).errno())
                     .as(name)
                     .isEqualTo(Errno.EINVAL);
-            assertThat(kernel.ask(Opcode.MKDIR, ROOT, body(0755, 0, name)).errno())
+            assertThat(kernel.ask(FuseOpcode.MKDIR, ROOT, body(0755, 0, name)).errno())
                     .as(name)
                     .isEqualTo(Errno.EINVAL);
         }
@@ -268,17 +277,17 @@ class ProtocolTest {
         long[] made = create("f");
         byte[] data = new byte[100];
         byte[][] whole = {
-            kernel.request(Opcode.WRITE, made[0], write(made[1], 0, data)),
-            kernel.request(Opcode.READ, made[0], body(made[1], 0L, 100)),
-            kernel.request(Opcode.SETATTR, made[0], new byte[88]),
-            kernel.request(Opcode.CREATE, ROOT, body(0, 0, 0, 0, "x")),
-            kernel.request(Opcode.RENAME, ROOT, body(ROOT, "f", "g")),
-            kernel.request(Opcode.RENAME2, ROOT, body(ROOT, 0, 0, "f", "g")),
-            kernel.request(Opcode.SYMLINK, ROOT, body("s", "t")),
-            kernel.request(Opcode.SETXATTR, made[0], body(4, 0, "user.a", new byte[4])),
-            kernel.request(Opcode.FALLOCATE, made[0], body(made[1], 0L, 10L, 0)),
-            kernel.request(Opcode.MKNOD, ROOT, body(0100644, 0, 0, 0, "n")),
-            kernel.request(Opcode.LINK, ROOT, body(made[0], "l")),
+            kernel.request(FuseOpcode.WRITE, made[0], write(made[1], 0, data)),
+            kernel.request(FuseOpcode.READ, made[0], body(made[1], 0L, 100)),
+            kernel.request(FuseOpcode.SETATTR, made[0], new byte[88]),
+            kernel.request(FuseOpcode.CREATE, ROOT, body(0, 0, 0, 0, "x")),
+            kernel.request(FuseOpcode.RENAME, ROOT, body(ROOT, "f", "g")),
+            kernel.request(FuseOpcode.RENAME2, ROOT, body(ROOT, 0, 0, "f", "g")),
+            kernel.request(FuseOpcode.SYMLINK, ROOT, body("s", "t")),
+            kernel.request(FuseOpcode.SETXATTR, made[0], body(4, 0, "user.a", new byte[4])),
+            kernel.request(FuseOpcode.FALLOCATE, made[0], body(made[1], 0L, 10L, 0)),
+            kernel.request(FuseOpcode.MKNOD, ROOT, body(0100644, 0, 0, 0, "n")),
+            kernel.request(FuseOpcode.LINK, ROOT, body(made[0], "l")),
         };
         for (byte[] request : whole) {
             for (int length = Request.HEADER_BYTES; length < request.length; length++) {
@@ -310,7 +319,7 @@ class ProtocolTest {
                 Conversation.buffer(8).putLong(handle).flip().get(noise, 0, 8);
             }
             int opcode = random.nextInt(60);
-            if (opcode == Opcode.SYNCFS || opcode == Opcode.RELEASE) {
+            if (opcode == FuseOpcode.SYNCFS || opcode == FuseOpcode.RELEASE) {
                 continue;
             }
             long node =
@@ -318,9 +327,9 @@ class ProtocolTest {
             byte[] request = kernel.request(opcode, node, noise);
             byte[] bytes = kernel.handle(request);
             boolean silent =
-                    opcode == Opcode.FORGET
-                            || opcode == Opcode.BATCH_FORGET
-                            || opcode == Opcode.INTERRUPT;
+                    opcode == FuseOpcode.FORGET
+                            || opcode == FuseOpcode.BATCH_FORGET
+                            || opcode == FuseOpcode.INTERRUPT;
             assertThat(kernel.answers()).as("seed %s, %s", seed, i).isEqualTo(silent ? 0 : 1);
             if (!silent) {
                 assertThat(Arrays.copyOfRange(bytes, 8, 16))
@@ -333,9 +342,9 @@ class ProtocolTest {
 
     private long[] create(String name) {
         byte[] body = body(OpenFlags.READ_WRITE | OpenFlags.CREATE, 0100644, 022, 0, name);
-        Answered made = kernel.ask(Opcode.CREATE, ROOT, body);
+        Answered made = kernel.ask(FuseOpcode.CREATE, ROOT, body);
         assertThat(made.errno()).isZero();
-        return new long[] {made.longAt(0), made.longAt(Answer.ENTRY_BYTES)};
+        return new long[] {made.longAt(0), made.longAt(AnswerBuffer.ENTRY_BYTES)};
     }
 
     private static byte[] write(long handle, long offset, byte[] data) {

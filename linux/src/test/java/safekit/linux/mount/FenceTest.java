@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import safekit.linux.sys.Attributes;
+import safekit.linux.sys.AttributeCalls;
 import safekit.linux.sys.CallFailed;
 import safekit.linux.sys.Memory;
 import safekit.linux.sys.Scratch;
@@ -120,7 +120,7 @@ class FenceTest {
         int below = Fence.openBelow(directory);
         try {
             long space = Scratch.mine().structure();
-            assertThat(Attributes.space(below, space)).isZero();
+            assertThat(AttributeCalls.space(below, space)).isZero();
             return Memory.longAt(space + 80);
         } finally {
             MountCalls.close(below);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import safekit.core.config.HostAddress;
-import safekit.core.config.module.address.VirtualAddress;
+import safekit.core.config.module.address.AddressConfig;
 import safekit.core.config.module.address.VirtualIp;
 import safekit.node.home.ModuleHome;
 import safekit.node.store.KeptValues;
@@ -63,7 +63,7 @@ public final class ResolvedAddresses {
     private static List<HostAddress> addresses(VirtualIp vip) {
         return vip.interfaces().stream()
                 .flatMap(each -> each.addresses().stream())
-                .map(VirtualAddress::address)
+                .map(AddressConfig::address)
                 .toList();
     }
 

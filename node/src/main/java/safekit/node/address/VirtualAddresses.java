@@ -14,7 +14,8 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import safekit.core.config.module.address.Interface;
+import safekit.core.config.module.address.AddressConfig;
+import safekit.core.config.module.address.InterfaceConfig;
 import safekit.core.config.module.address.VirtualIp;
 import safekit.core.message.LogLine;
 import safekit.core.message.Message;
@@ -132,7 +133,7 @@ public final class VirtualAddresses implements Addresses {
      * A virtual address that will be set, and the interface in the configuration, which says how
      * often it is announced.
      */
-    private record Planned(VirtualAddress address, Interface pace) {}
+    private record Planned(VirtualAddress address, InterfaceConfig pace) {}
 
     @Override
     public void expect() {
@@ -198,7 +199,7 @@ public final class VirtualAddresses implements Addresses {
         stopAnnouncers();
         Interfaces interfaces = Interfaces.read();
         IOException failed = null;
-        for (Interface group : vip.interfaces()) {
+        for (InterfaceConfig group : vip.interfaces()) {
             for (var virtual : group.addresses()) {
                 InetAddress address = resolved.get(virtual.address().host());
                 var owner = address == null ? null : interfaces.owning(address);
@@ -288,7 +289,7 @@ public final class VirtualAddresses implements Addresses {
     private List<Planned> planned() throws IOException {
         Interfaces interfaces = Interfaces.read();
         var all = new ArrayList<Planned>();
-        for (Interface group : vip.interfaces()) {
+        for (InterfaceConfig group : vip.interfaces()) {
             for (var virtual : group.addresses()) {
                 String host = virtual.address().host();
                 InetAddress address = resolved.get(host);
@@ -308,9 +309,7 @@ public final class VirtualAddresses implements Addresses {
                         virtual.netmaskLength() > 0
                                 ? virtual.netmaskLength()
                                 : prefixOn(link.addresses(), address);
-                boolean source =
-                        virtual.where()
-                                == safekit.core.config.module.address.VirtualAddress.Where.ONE_SIDE;
+                boolean source = virtual.where() == AddressConfig.Where.ONE_SIDE;
                 all.add(
                         new Planned(
                                 new VirtualAddress(link.name(), address, prefix, source), group));
@@ -368,7 +367,7 @@ public final class VirtualAddresses implements Addresses {
      * The times after which an address is announced again: twice within a second, then as {@code
      * arpreroute} says.
      */
-    static Stream<Duration> announcements(Interface pace) {
+    static Stream<Duration> announcements(InterfaceConfig pace) {
         long repeated = pace.arpReroute() ? pace.arpElapse().dividedBy(pace.arpInterval()) : 0;
         return Stream.concat(
                 LongStream.range(1, FIRST_ANNOUNCEMENTS).mapToObj(BETWEEN::multipliedBy),

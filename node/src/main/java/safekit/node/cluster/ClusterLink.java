@@ -19,10 +19,10 @@ import safekit.core.farm.Membership;
 import safekit.core.farm.View;
 import safekit.core.message.CommandLogLine;
 import safekit.core.wire.ClusterKey;
+import safekit.core.wire.Envelope;
 import safekit.core.wire.Header;
 import safekit.core.wire.Identity;
 import safekit.core.wire.Kind;
-import safekit.core.wire.Message;
 import safekit.core.wire.TableCodec;
 import safekit.node.member.AddressBook;
 import safekit.node.member.AddressSearch;
@@ -225,7 +225,7 @@ final class ClusterLink implements Conversation.Listener, TableExchange.Sender {
     }
 
     @Override
-    public void heard(Message message) throws Refused {
+    public void heard(Envelope message) throws Refused {
         TableCodec.Part part = TableCodec.read(message.body(), nodes.size());
         int from = message.header().node();
         Membership membership = conversation.membership();

@@ -196,14 +196,14 @@ public final class DeliveryVerbs {
         if (call.text("giver").isEmpty()) {
             decide(module);
         } else {
-            takeBack(call, answer); // Nobody has confirmed it, and the next one may be refused.
+            rollBack(call, answer); // Nobody has confirmed it, and the next one may be refused.
         }
         if (!mine.older) { // That would show the number to its administrator.
             answer.line(Long.toString(Math.max(held.edition(), held.offered())));
         }
     }
 
-    private static String taken(String module, Running other) {
+    private static String busy(String module, Running other) {
         return "%s configures the module %s on several nodes just now: try again when that has ended"
                 .formatted(other.author, module);
     }
@@ -224,7 +224,7 @@ public final class DeliveryVerbs {
         }
         if (other != null) {
             if (!other.isSilentFor(PATIENCE_NANOS) && !elsewhere.isOff(other.giver)) {
-                throw new CommandFailed(taken(module, other));
+                throw new CommandFailed(busy(module, other));
             }
             running.remove(module, other);
         }
@@ -343,12 +343,12 @@ public final class DeliveryVerbs {
     private synchronized void undo(Invocation call, Answer answer)
             throws IOException, CommandFailed {
         Running mine = mine(call);
-        takeBack(call, answer);
+        rollBack(call, answer);
         running.remove(call.module(), mine);
     }
 
     /** Goes back to the configuration that was active before the offer, and to its files. */
-    private synchronized void takeBack(Invocation call, Answer answer)
+    private synchronized void rollBack(Invocation call, Answer answer)
             throws IOException, CommandFailed {
         String name = call.module();
         Files.deleteIfExists(archive(name));
@@ -403,7 +403,7 @@ public final class DeliveryVerbs {
         if (call.text("keep").equals("on")) {
             keep(module);
         } else {
-            takeBack(call, answer);
+            rollBack(call, answer);
         }
         if (ending != null) {
             running.remove(module, ending);

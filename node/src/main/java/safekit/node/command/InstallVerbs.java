@@ -220,11 +220,13 @@ public final class InstallVerbs {
                                     call.has("reinstall"),
                                     idsElsewhere.get());
                     answer.line("Module %s installed with id %d".formatted(name, done.id()));
-                    String what =
-                            done.isBackup()
-                                    ? ", the backup of an uninstalled module without its key"
-                                    : "";
-                    answer.error("It was made from " + done.archive() + what);
+                    String source = "It was made from " + done.archive();
+                    if (done.isBackup()) {
+                        answer.error(
+                                source + ", the backup of an uninstalled module without its key");
+                    } else if (done.hadChoice()) {
+                        answer.error(source);
+                    }
                 });
         published.run();
     }
@@ -270,7 +272,7 @@ public final class InstallVerbs {
                         history.keep(module, call.author());
                         switches.addAll(UserSetting.reset(module));
                     });
-            supervisor.settings().pulses().reconfigured(name, supervisor.settings());
+            supervisor.settings().lifeChecks().reconfigured(name, supervisor.settings());
             supervisor.settings().bootConfigured(module);
             published.run();
             Firewall.open(module, answer);

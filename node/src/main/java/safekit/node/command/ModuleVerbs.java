@@ -249,7 +249,7 @@ public final class ModuleVerbs {
 
     /**
      * Orders all running modules to stop and waits for their end. A module that does not answer yet
-     * is asked again. One that hangs is killed by its {@code Pulse}. One that died does not
+     * is asked again. One that hangs is killed by its {@code LifeCheck}. One that died does not
      * restart.
      *
      * @param sink receives sentences for the user

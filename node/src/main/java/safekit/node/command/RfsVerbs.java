@@ -20,8 +20,8 @@ import safekit.node.install.Modules;
 import safekit.node.local.Answer;
 import safekit.node.local.CommandFailed;
 import safekit.node.store.TupleFile;
+import safekit.node.supervision.ExclusiveWork;
 import safekit.node.supervision.Supervisor;
-import safekit.node.supervision.Work;
 import safekit.node.warden.Records;
 
 /**
@@ -210,7 +210,8 @@ public final class RfsVerbs {
      * Does work on the tuple of a stopped module. Nobody else has the tuple open meanwhile.
      * Afterwards the directories are protected as the new tuple says.
      */
-    private void whileStopped(ModuleHome module, Work work) throws IOException, CommandFailed {
+    private void whileStopped(ModuleHome module, ExclusiveWork work)
+            throws IOException, CommandFailed {
         supervisor.whileStopped(
                 module.name(),
                 () -> {

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import safekit.core.base.DisplayState;
+import safekit.core.base.ModuleState;
 import safekit.core.config.module.KnownResources;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.service.Mode;
@@ -30,7 +31,6 @@ import safekit.node.warden.Records;
  * The commands that show states, resources and logs, and those that set resources or write logs.
  */
 public final class StateVerbs {
-    private static final int NO_STATE = 255;
     private static final int DEFAULT_LINES = 300;
     private static final Pattern RESOURCE = Pattern.compile("[A-Za-z][A-Za-z0-9_-]*\\.\\S{1,200}");
     private static final String LICENSE = "Apache License 2.0";
@@ -88,7 +88,7 @@ public final class StateVerbs {
         String name = call.option("module");
         if (name == null && call.has("quiet")) {
             answer.error("Error: state -lq needs the option -m AM");
-            return NO_STATE;
+            return ModuleState.NO_STATE;
         }
         if (name == null) {
             for (String each : modules.configured()) {
@@ -132,7 +132,7 @@ public final class StateVerbs {
         } catch (IOException e) {
             answer.error("Error: " + e.getMessage());
         }
-        return NO_STATE;
+        return ModuleState.NO_STATE;
     }
 
     /**

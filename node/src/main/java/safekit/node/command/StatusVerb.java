@@ -21,7 +21,7 @@ import safekit.node.home.Home;
 import safekit.node.install.Modules;
 import safekit.node.local.Answer;
 import safekit.node.local.CommandFailed;
-import safekit.node.supervision.Questions;
+import safekit.node.supervision.ModuleCalls;
 import safekit.node.table.KnownNodes;
 import safekit.node.table.ModuleConditions;
 
@@ -35,7 +35,7 @@ public final class StatusVerb {
     private final ClusterCommands cluster;
     private final KnownNodes nodes;
     private final ModuleConditions conditions;
-    private final Questions questions;
+    private final ModuleCalls questions;
 
     public StatusVerb(
             Home home,
@@ -43,7 +43,7 @@ public final class StatusVerb {
             ClusterCommands cluster,
             KnownNodes nodes,
             ModuleConditions conditions,
-            Questions questions) {
+            ModuleCalls questions) {
         this.home = home;
         this.modules = modules;
         this.cluster = cluster;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import safekit.core.balance.Neighbour;
-import safekit.core.config.module.address.Interface;
+import safekit.core.config.module.address.InterfaceConfig;
 import safekit.core.farm.View;
 import safekit.linux.net.Interfaces;
 
@@ -70,7 +70,7 @@ final class ClientNotices {
         }
         OWN_MILLIS.forEach(at -> later(at, () -> tell(view.members(), networks, false)));
         for (SharedNetwork network : networks) {
-            Interface pace = network.configured();
+            InterfaceConfig pace = network.configured();
             if (pace.arpReroute()) {
                 long end = System.nanoTime() + pace.arpElapse().toNanos();
                 later(pace.arpInterval().toMillis(), () -> again(view.members(), network, end));

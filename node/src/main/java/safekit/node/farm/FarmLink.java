@@ -14,9 +14,9 @@ import safekit.core.balance.Neighbour;
 import safekit.core.bytes.Refusal;
 import safekit.core.bytes.Refused;
 import safekit.core.farm.View;
+import safekit.core.wire.Envelope;
 import safekit.core.wire.KeptCodec;
 import safekit.core.wire.Kind;
-import safekit.core.wire.Message;
 import safekit.node.member.AddressSearch;
 import safekit.node.member.Conversation;
 import safekit.node.member.LanRoutes;
@@ -156,7 +156,7 @@ final class FarmLink implements Conversation.Listener {
     }
 
     @Override
-    public void heard(Message message) throws Refused {
+    public void heard(Envelope message) throws Refused {
         exchange.heard(message.header().node(), KeptCodec.read(message.body()));
     }
 

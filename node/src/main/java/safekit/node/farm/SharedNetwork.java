@@ -12,9 +12,10 @@ import safekit.core.balance.Plan;
 import safekit.core.config.IpAddress;
 import safekit.core.config.module.address.AddressHolder;
 import safekit.core.config.module.address.Group;
-import safekit.core.config.module.address.Interface;
+import safekit.core.config.module.address.InterfaceConfig;
 import safekit.core.config.module.address.VirtualIp;
 import safekit.core.wire.PulseCodec;
+import safekit.linux.net.Interface;
 import safekit.linux.net.InterfaceAddress;
 import safekit.linux.net.Interfaces;
 import safekit.linux.net.MacAddress;
@@ -26,7 +27,7 @@ import safekit.linux.net.VirtualAddress;
  */
 record SharedNetwork(
         String table,
-        Interface configured,
+        InterfaceConfig configured,
         AddressHolder.Virtual holder,
         List<Placed> addresses,
         VirtualIp vip,
@@ -47,7 +48,7 @@ record SharedNetwork(
         if (vip == null) {
             return networks;
         }
-        for (Interface each : vip.interfaces()) {
+        for (InterfaceConfig each : vip.interfaces()) {
             for (AddressHolder holder : each.holders()) {
                 if (holder instanceof AddressHolder.Virtual shared) {
                     String table = FarmTables.name(setup.module(), networks.size());
@@ -95,14 +96,14 @@ record SharedNetwork(
     }
 
     /** The interface for the addresses; null while there is none. */
-    safekit.linux.net.@Nullable Interface link(Interfaces interfaces) {
+    @Nullable Interface link(Interfaces interfaces) {
         return configured.name().isEmpty()
                 ? interfaces.containing(addresses.getFirst().address())
                 : interfaces.named(configured.name());
     }
 
     /** How the other nodes see this one on the network. */
-    Neighbour own(safekit.linux.net.@Nullable Interface link) {
+    Neighbour own(@Nullable Interface link) {
         return link == null || !link.ethernet()
                 ? new Neighbour(setup.self(), Neighbour.NOWHERE, null, null)
                 : new Neighbour(setup.self(), "" + link.mac(), own(link, false), own(link, true));
@@ -112,7 +113,7 @@ record SharedNetwork(
      * This node's own IPv4 or IPv6 address on the interface, if possible in the network of the
      * virtual addresses; null when there is none.
      */
-    private @Nullable IpAddress own(safekit.linux.net.Interface link, boolean six) {
+    private @Nullable IpAddress own(Interface link, boolean six) {
         IpAddress found = null;
         for (InterfaceAddress each : link.addresses()) {
             IpAddress address = literal(each.address());
@@ -133,7 +134,7 @@ record SharedNetwork(
     }
 
     /** The rules for this network on this interface. */
-    Plan plan(safekit.linux.net.Interface link) {
+    Plan plan(Interface link) {
         List<IpAddress> shared = addresses.stream().map(Placed::literal).toList();
         return new Plan(
                 table,
@@ -151,7 +152,7 @@ record SharedNetwork(
     /** The same rules on the loopback interface, for work that does not depend on the real one. */
     Plan anywhere() {
         MacAddress any = new MacAddress(1);
-        return plan(new safekit.linux.net.Interface("lo", 1, any, true, true, List.of()));
+        return plan(new Interface("lo", 1, any, true, true, List.of()));
     }
 
     private List<Plan.Rule> rules(List<IpAddress> shared) {
@@ -192,7 +193,7 @@ record SharedNetwork(
     }
 
     /** How this address is set on the interface. */
-    static VirtualAddress on(safekit.linux.net.Interface link, Placed placed) {
+    static VirtualAddress on(Interface link, Placed placed) {
         int prefix =
                 placed.netmask() > 0
                         ? placed.netmask()

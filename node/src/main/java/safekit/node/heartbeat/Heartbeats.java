@@ -18,9 +18,9 @@ import safekit.core.bytes.Refused;
 import safekit.core.mirror.Beat;
 import safekit.core.wire.BeatCodec;
 import safekit.core.wire.ClusterKey;
+import safekit.core.wire.Envelope;
 import safekit.core.wire.Identity;
 import safekit.core.wire.Kind;
-import safekit.core.wire.Message;
 import safekit.core.wire.ResourcesCodec;
 import safekit.core.wire.RivalCodec;
 import safekit.core.wire.Seals;
@@ -40,7 +40,7 @@ public final class Heartbeats implements AutoCloseable {
     private final Identity identity;
     private final long standInSpeaker;
     private final Listener listener;
-    private final List<Channel> channels = new ArrayList<>();
+    private final List<HeartbeatChannel> channels = new ArrayList<>();
     private final boolean[] present;
     private final Seals writing;
     private final Seals reading;
@@ -48,7 +48,7 @@ public final class Heartbeats implements AutoCloseable {
     private final Selector selector;
     private final Thread thread;
     private final ByteBuffer out =
-            ByteBuffer.allocate(Message.DATAGRAM_MAX + 64).order(ByteOrder.LITTLE_ENDIAN);
+            ByteBuffer.allocate(Envelope.DATAGRAM_MAX + 64).order(ByteOrder.LITTLE_ENDIAN);
     private volatile boolean closed;
     private long toldAt = System.nanoTime() - TELL_NANOS;
     private long sequence;
@@ -69,14 +69,14 @@ public final class Heartbeats implements AutoCloseable {
         sequence = before == null ? 0 : before.sequence;
         for (int lan = 0; lan < routes.size(); lan++) {
             Route route = routes.get(lan);
-            Channel known = before == null ? null : before.channel(route.ident());
-            channels.add(known == null ? new Channel(lan, route) : known.on(lan, route));
+            HeartbeatChannel known = before == null ? null : before.channel(route.ident());
+            channels.add(known == null ? new HeartbeatChannel(lan, route) : known.on(lan, route));
         }
         present = new boolean[routes.size()];
         writing = key == null ? Seals.none() : Seals.with(key);
         reading = key == null ? Seals.none() : Seals.with(key);
         this.selector = selector;
-        for (Channel channel : channels) {
+        for (HeartbeatChannel channel : channels) {
             channel.socket.look(selector, channel);
             present[channel.lan] = channel.socket.isOpen();
             listener.localAddress(channel.ident(), present[channel.lan]);
@@ -119,7 +119,7 @@ public final class Heartbeats implements AutoCloseable {
         return heartbeats;
     }
 
-    private @Nullable Channel channel(String ident) {
+    private @Nullable HeartbeatChannel channel(String ident) {
         return channels.stream()
                 .filter(channel -> channel.ident().equals(ident))
                 .findFirst()
@@ -154,7 +154,7 @@ public final class Heartbeats implements AutoCloseable {
     /** Takes the next sequence number, and sends what {@code write} puts into {@link #out}. */
     private void sendOnAll(IntConsumer write) {
         sequence++;
-        for (Channel channel : channels) {
+        for (HeartbeatChannel channel : channels) {
             if (channel.socket.isOpen()) {
                 out.clear();
                 write.accept(channel.lan);
@@ -217,7 +217,7 @@ public final class Heartbeats implements AutoCloseable {
             while (!closed) {
                 selector.select(LOOK_MILLIS);
                 for (SelectionKey key : selector.selectedKeys()) {
-                    receive((Channel) key.attachment());
+                    receive((HeartbeatChannel) key.attachment());
                 }
                 selector.selectedKeys().clear();
                 if (System.nanoTime() - lookAt >= 0) {
@@ -235,7 +235,7 @@ public final class Heartbeats implements AutoCloseable {
     /**
      * Reads the datagrams that wait, but few enough that a flood on one network silences no other.
      */
-    private void receive(Channel channel) throws IOException {
+    private void receive(HeartbeatChannel channel) throws IOException {
         ByteBuffer in = channel.socket.receive();
         for (int taken = 1; in != null; taken++) {
             open(channel, in);
@@ -243,10 +243,10 @@ public final class Heartbeats implements AutoCloseable {
         }
     }
 
-    private void open(Channel channel, ByteBuffer in) {
+    private void open(HeartbeatChannel channel, ByteBuffer in) {
         try {
             channel.route.check(channel.socket.sender());
-            Kind kind = Message.kind(in);
+            Kind kind = Envelope.kind(in);
             if (kind == Kind.RESOURCES) {
                 listener.told(ResourcesCodec.open(in, identity, reading, channel.resources));
             } else if (kind == Kind.RIVAL && channel.socket.isFrom(channel.route.peer())) {
@@ -260,7 +260,7 @@ public final class Heartbeats implements AutoCloseable {
         }
     }
 
-    private void refused(Channel channel, Refusal refusal) {
+    private void refused(HeartbeatChannel channel, Refusal refusal) {
         long count;
         synchronized (drops) {
             drops.count(refusal);
@@ -278,7 +278,7 @@ public final class Heartbeats implements AutoCloseable {
 
     /** Closes sockets whose address is gone, and opens those whose address is back. */
     private void look() throws IOException {
-        for (Channel channel : channels) {
+        for (HeartbeatChannel channel : channels) {
             channel.socket.look(selector, channel);
             boolean open = channel.socket.isOpen();
             if (open != present[channel.lan]) {

@@ -20,8 +20,8 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleContext;
 import safekit.core.config.module.ModuleValidation;
 import safekit.core.config.module.OtherModule;
+import safekit.core.config.module.address.AddressConfig;
 import safekit.core.config.module.address.LocalAddress;
-import safekit.core.config.module.address.VirtualAddress;
 import safekit.core.config.module.address.VirtualIp;
 import safekit.core.config.module.application.User;
 import safekit.core.config.module.checker.Checker;
@@ -100,7 +100,7 @@ record CheckedConfiguration(@Nullable ModuleConfig usable, List<Finding> finding
         if (farm != null && vip != null) {
             try {
                 Map<String, InetAddress> addresses = new TreeMap<>();
-                for (VirtualAddress each : vip.addresses()) {
+                for (AddressConfig each : vip.addresses()) {
                     String host = each.address().host();
                     addresses.put(host, InetAddress.getByName(host));
                 }
@@ -192,7 +192,7 @@ record CheckedConfiguration(@Nullable ModuleConfig usable, List<Finding> finding
 
     private static Map<String, IpAddress> resolvedNames(ModuleConfig config) {
         Map<String, IpAddress> names = new TreeMap<>();
-        for (VirtualAddress address : config.virtualAddresses()) {
+        for (AddressConfig address : config.virtualAddresses()) {
             IpAddress resolved = OwnNode.resolve(address.address());
             if (address.address().isName() && resolved != null) {
                 names.put(address.address().host(), resolved);

@@ -11,7 +11,6 @@ import safekit.core.generation.Tuple;
 import safekit.linux.file.LowerFile;
 import safekit.linux.file.LowerTree;
 import safekit.linux.fuse.FuseMount;
-import safekit.linux.mount.Detach;
 import safekit.linux.mount.Fence;
 import safekit.linux.sys.Errno;
 import safekit.node.home.ModuleHome;
@@ -61,7 +60,7 @@ public final class FreedDirectories {
     /** Removes the mounts that protect the directories. */
     public static void lift(List<Path> directories) throws IOException {
         for (Path directory : directories) {
-            boolean _ = Detach.top(directory, FuseMount.TYPE);
+            boolean _ = FuseMount.detachDead(directory);
             boolean _ = Fence.lift(directory);
         }
     }

@@ -41,8 +41,9 @@ public final class Installation {
      *
      * @param archive the {@code .safe} file that was installed
      * @param isBackup whether that file is the backup of an uninstalled module, which has no key
+     * @param hadChoice whether other files have the name that was given, too
      */
-    public record Installed(int id, Path archive, boolean isBackup) {}
+    public record Installed(int id, Path archive, boolean isBackup, boolean hadChoice) {}
 
     /**
      * Installs a {@code .safe} file under a name.
@@ -62,7 +63,8 @@ public final class Installation {
             throw new CommandFailed(
                     "the module %s is already installed: -r installs it again".formatted(name));
         }
-        Path archive = find(file == null ? name + ".safe" : file);
+        List<Path> found = find(file == null ? name + ".safe" : file);
+        Path archive = found.getFirst();
         int chosen = id;
         if (id == 0) {
             chosen = installed ? modules.id(module) : freeId(name, taken);
@@ -84,12 +86,12 @@ public final class Installation {
         Files.createDirectories(module.userVar());
         modules.writeId(module, chosen);
         boolean isBackup = archive.startsWith(home.applicationModules().resolve(BACKUPS));
-        return new Installed(chosen, archive, isBackup);
+        return new Installed(chosen, archive, isBackup, found.size() > 1);
     }
 
     /** The userconfig.xml in a {@code .safe} file, which is searched as {@link #install} does. */
     public String template(String file) throws IOException, CommandFailed {
-        Path archive = find(file);
+        Path archive = find(file).getFirst();
         try (var zip = new ZipFile(archive.toFile())) {
             ZipEntry entry = zip.getEntry("conf/userconfig.xml");
             if (entry == null) {
@@ -184,14 +186,14 @@ public final class Installation {
         }
     }
 
-    /** Finds the file. When a template and a backup have the same name, the template is taken. */
-    private Path find(String file) throws IOException, CommandFailed {
+    /** The files that have this name, at least one. The first is meant: a backup comes last. */
+    private List<Path> find(String file) throws IOException, CommandFailed {
         Path path = Path.of(file);
         if (path.isAbsolute()) {
             if (!Files.isRegularFile(path)) {
                 throw new CommandFailed("there is no file " + path);
             }
-            return path;
+            return List.of(path);
         }
         Path root = home.applicationModules();
         if (Files.isDirectory(root)) {
@@ -208,7 +210,7 @@ public final class Installation {
                                                 .thenComparing(Comparator.naturalOrder()))
                                 .toList();
                 if (!found.isEmpty()) {
-                    return found.getFirst();
+                    return found;
                 }
             }
         }

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import safekit.core.base.ModuleState;
 import safekit.core.config.Spelling;
 import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.cluster.Lan;
@@ -31,9 +32,6 @@ final class SeveralNodes {
 
     /** The exit code for a node that does not answer, as when safeadmin does not run here. */
     static final int NOT_REACHED = 3;
-
-    /** Stands for no state where the exit code is one. */
-    private static final int NO_STATE = 255;
 
     private static final String ALL = "*";
 
@@ -162,7 +160,7 @@ final class SeveralNodes {
                                 "Error: the connection to %1$s ended before its answer (%2$s). What became of the command: safekit -H %1$s cmdlog%n"
                                         .formatted(node, e.getMessage())));
             }
-            return asksForState() ? NO_STATE : NOT_REACHED;
+            return asksForState() ? ModuleState.NO_STATE : NOT_REACHED;
         }
 
         /** Whether the exit code is a state, as with {@code state -lq}. */

@@ -23,10 +23,10 @@ import safekit.core.farm.Membership;
 import safekit.core.farm.Pulse;
 import safekit.core.farm.View;
 import safekit.core.wire.ClusterKey;
+import safekit.core.wire.Envelope;
 import safekit.core.wire.Header;
 import safekit.core.wire.Identity;
 import safekit.core.wire.Kind;
-import safekit.core.wire.Message;
 import safekit.core.wire.PulseCodec;
 import safekit.core.wire.ReplayWindow;
 import safekit.core.wire.Seals;
@@ -87,7 +87,7 @@ public final class Conversation {
          * A message of the other kind arrived. When the listener throws {@link Refused}, the
          * message is counted as refused.
          */
-        void heard(Message message) throws Refused;
+        void heard(Envelope message) throws Refused;
 
         /** Called about twice in each pulse. */
         void turn(long alive);
@@ -122,10 +122,10 @@ public final class Conversation {
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final Drops drops = new Drops();
     private final ByteBuffer out =
-            ByteBuffer.allocate(2 * Message.DATAGRAM_MAX).order(ByteOrder.LITTLE_ENDIAN);
+            ByteBuffer.allocate(2 * Envelope.DATAGRAM_MAX).order(ByteOrder.LITTLE_ENDIAN);
     private final Map<Series, ReplayWindow> windows = new HashMap<>();
-    private final @Nullable Lan[] heardOn;
-    private List<Lan> lans = List.of();
+    private final @Nullable MemberLan[] heardOn;
+    private List<MemberLan> lans = List.of();
     private final Membership machine;
     private List<Neighbour> interfaces = List.of();
     private long sequence;
@@ -146,7 +146,7 @@ public final class Conversation {
         this.listener = listener;
         writing = setup.seals();
         reading = setup.seals();
-        heardOn = new Lan[setup.identity().nodes()];
+        heardOn = new MemberLan[setup.identity().nodes()];
         machine =
                 new Membership(setup.membership(), setup.incarnation() << LIVES, System.nanoTime());
         selector = Selector.open();
@@ -163,7 +163,7 @@ public final class Conversation {
         post(
                 () -> {
                     lans.forEach(lan -> lan.socket.close());
-                    lans = next.stream().map(Lan::new).toList();
+                    lans = next.stream().map(MemberLan::new).toList();
                     Arrays.fill(heardOn, null);
                     lookAt = System.nanoTime();
                 });
@@ -220,7 +220,7 @@ public final class Conversation {
                 if (now - lookAt >= 0) {
                     lookAt = now + LOOK_NANOS;
                     selector.selectNow(); // The ports of closed sockets are free only after this.
-                    for (Lan lan : lans) {
+                    for (MemberLan lan : lans) {
                         lan.socket.look(selector, lan);
                     }
                 }
@@ -280,7 +280,7 @@ public final class Conversation {
 
     /** Sends the message to all nodes on every network. Only for the thread of the conversation. */
     public void say(Datagram datagram) {
-        for (Lan lan : lans) {
+        for (MemberLan lan : lans) {
             write(lan, datagram);
             lan.routes.peers().keySet().forEach(node -> lan.send(out, node));
         }
@@ -291,14 +291,14 @@ public final class Conversation {
      * the conversation may call it.
      */
     public void say(int node, Datagram datagram) {
-        Lan lan = heardOn[node];
+        MemberLan lan = heardOn[node];
         if (lan != null) {
             write(lan, datagram);
             lan.send(out, node);
         }
     }
 
-    private void write(Lan lan, Datagram datagram) {
+    private void write(MemberLan lan, Datagram datagram) {
         datagram.write(out.clear(), lan.routes.number(), ++sequence, writing);
         out.flip();
     }
@@ -312,7 +312,7 @@ public final class Conversation {
 
     private void hear() throws IOException {
         for (SelectionKey key : selector.selectedKeys()) {
-            var lan = (Lan) key.attachment();
+            var lan = (MemberLan) key.attachment();
             ByteBuffer in = lan.socket.receive();
             for (int taken = 1; in != null; taken++) {
                 open(lan, in);
@@ -322,10 +322,10 @@ public final class Conversation {
         selector.selectedKeys().clear();
     }
 
-    private void open(Lan lan, ByteBuffer in) {
+    private void open(MemberLan lan, ByteBuffer in) {
         try {
-            Kind kind = Message.kind(in) == other ? other : Kind.MEMBERSHIP;
-            Message message = Message.open(in, setup.identity(), kind, reading);
+            Kind kind = Envelope.kind(in) == other ? other : Kind.MEMBERSHIP;
+            Envelope message = Envelope.open(in, setup.identity(), kind, reading);
             if (kind == other) {
                 accept(lan, message.header());
                 listener.heard(message);
@@ -347,7 +347,7 @@ public final class Conversation {
     }
 
     /** Refuses a message that was received before, on whichever network it comes again. */
-    private void accept(Lan lan, Header header) throws Refused {
+    private void accept(MemberLan lan, Header header) throws Refused {
         var series = new Series(header.node(), header.kind(), header.channel());
         windows.computeIfAbsent(series, _ -> new ReplayWindow()).accept(header);
         heardOn[header.node()] = lan;

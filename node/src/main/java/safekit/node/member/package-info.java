@@ -9,7 +9,7 @@
  * <ul>
  *   <li>{@link safekit.node.member.Conversation}: the thread with the membership and the sockets
  *   <li>{@link safekit.node.member.LanRoutes}: the addresses of one lan
- *   <li>{@code Lan}: who is heard on it
+ *   <li>{@code MemberLan}: who is heard on it
  * </ul>
  */
 package safekit.node.member;

@@ -172,13 +172,13 @@ final class Requests {
         try {
             ModuleConfig next = ActiveConfig.complete(parts.home());
             ModuleProcess.Links links = module.links();
-            return decided(answer -> answer.complete(taken(next, links)));
+            return decided(answer -> answer.complete(applyConfiguration(next, links)));
         } catch (IOException unusable) {
             return Answer.error(String.valueOf(unusable.getMessage()));
         }
     }
 
-    private Answer taken(ModuleConfig next, ModuleProcess.Links links) {
+    private Answer applyConfiguration(ModuleConfig next, ModuleProcess.Links links) {
         boolean now = module.shown().state() != ModuleState.STOP && module.settled();
         String refusal =
                 now

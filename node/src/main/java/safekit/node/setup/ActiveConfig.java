@@ -13,8 +13,8 @@ import safekit.core.config.Parsed;
 import safekit.core.config.module.GeneratedCheckers;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleReader;
+import safekit.core.config.module.address.AddressConfig;
 import safekit.core.config.module.address.LocalAddress;
-import safekit.core.config.module.address.VirtualAddress;
 import safekit.linux.net.Interface;
 import safekit.linux.net.InterfaceAddress;
 import safekit.linux.net.Interfaces;
@@ -40,7 +40,7 @@ public final class ActiveConfig {
         ModuleConfig config = read(home);
         List<LocalAddress> own = ownAddresses();
         var resolved = new TreeMap<String, IpAddress>();
-        for (VirtualAddress virtual : config.virtualAddresses()) {
+        for (AddressConfig virtual : config.virtualAddresses()) {
             IpAddress address = IpAddress.parse(literal(HostNames.address(virtual.address())));
             if (address != null) {
                 resolved.put(virtual.address().host(), address);

@@ -14,7 +14,7 @@ import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import org.jspecify.annotations.Nullable;
-import safekit.core.wire.Message;
+import safekit.core.wire.Envelope;
 
 /**
  * A UDP socket on a local address that may come and go. One thread opens, closes and reads it; any
@@ -23,7 +23,7 @@ import safekit.core.wire.Message;
 public final class LanSocket {
     private final InetSocketAddress local;
     private final ByteBuffer in =
-            ByteBuffer.allocate(2 * Message.DATAGRAM_MAX).order(ByteOrder.LITTLE_ENDIAN);
+            ByteBuffer.allocate(2 * Envelope.DATAGRAM_MAX).order(ByteOrder.LITTLE_ENDIAN);
     private @Nullable SocketAddress sender;
     private volatile @Nullable DatagramChannel channel;
 

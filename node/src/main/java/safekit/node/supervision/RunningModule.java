@@ -22,11 +22,11 @@ public final class RunningModule implements Configuration.User {
     private static final String KEY = "conf/modulekey.dat";
 
     private final Modules modules;
-    private final Questions questions;
+    private final ModuleCalls questions;
     private final Answer answer;
     private final String name;
 
-    public RunningModule(String name, Modules modules, Questions questions, Answer answer) {
+    public RunningModule(String name, Modules modules, ModuleCalls questions, Answer answer) {
         this.name = name;
         this.modules = modules;
         this.questions = questions;

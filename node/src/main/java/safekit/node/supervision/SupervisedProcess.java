@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -233,11 +234,19 @@ public final class SupervisedProcess {
         silentMillis = millis;
     }
 
-    /** Says for the log of the module how the process ended. */
-    String death(int code) {
+    /**
+     * Lines for the log of the module about how the process ended. Advice has a line of its own,
+     * because scripts look for the first one.
+     */
+    List<String> death(int code) {
+        boolean killedEarly = silentMillis > 0 && silentMillis < SHORT_MILLIS;
+        return killedEarly ? List.of(cause(code), tooShort()) : List.of(cause(code));
+    }
+
+    private String cause(int code) {
         if (silentMillis > 0) {
-            return "the process of the module did not answer for %d ms and was killed%s"
-                    .formatted(silentMillis, silentMillis < SHORT_MILLIS ? tooShort() : "");
+            return "the process of the module did not answer for %d ms and was killed"
+                    .formatted(silentMillis);
         }
         if (forced || code == BY_FORCE) {
             return "the process of the module was ended by force, as ordered";
@@ -251,8 +260,8 @@ public final class SupervisedProcess {
     }
 
     private String tooShort() {
-        return (": the heartbeat timeout of %dms is too short. Write timeout=\"30s\" in"
-                        + " userconfig.xml, then run safekit config -m %s")
+        return ("the heartbeat timeout of %dms is too short for this machine. Write timeout=\"30s\""
+                        + " in userconfig.xml, then run safekit config -m %s")
                 .formatted(timeout.toMillis(), module.name());
     }
 

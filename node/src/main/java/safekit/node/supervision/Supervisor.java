@@ -40,7 +40,7 @@ public final class Supervisor implements AutoCloseable {
 
     private final Home home;
     private final Modules modules;
-    private final Questions questions;
+    private final ModuleCalls questions;
     private final ModuleSettings settings;
     private final Launcher launcher;
     private final StandIn standIn;
@@ -71,8 +71,8 @@ public final class Supervisor implements AutoCloseable {
             Supplier<String> nodeName) {
         this.home = home;
         this.modules = modules;
-        this.settings = new ModuleSettings(modules, new ClusterSight(), new Pulses());
-        this.questions = new Questions(home, this::runs);
+        this.settings = new ModuleSettings(modules, new ClusterSight(), new LifeChecks());
+        this.questions = new ModuleCalls(home, this::runs);
         this.launcher = launcher;
         this.standIn = standIn;
         this.cleaner = cleaner;
@@ -124,7 +124,7 @@ public final class Supervisor implements AutoCloseable {
     }
 
     /** Asks the processes of modules. */
-    public Questions questions() {
+    public ModuleCalls questions() {
         return questions;
     }
 
@@ -277,7 +277,7 @@ public final class Supervisor implements AutoCloseable {
     }
 
     /** Does the work while no process of the module runs or starts. Refuses when one runs. */
-    public void whileStopped(String name, Work work) throws IOException, CommandFailed {
+    public void whileStopped(String name, ExclusiveWork work) throws IOException, CommandFailed {
         whileNoneStarts(
                 name,
                 () -> {
@@ -289,7 +289,7 @@ public final class Supervisor implements AutoCloseable {
     }
 
     /** Does the work while no process of the module starts. One that runs may end meanwhile. */
-    public void whileNoneStarts(String name, Work work) throws IOException, CommandFailed {
+    public void whileNoneStarts(String name, ExclusiveWork work) throws IOException, CommandFailed {
         synchronized (this) {
             if (!reserved.add(name)) {
                 throw new CommandFailed(
@@ -307,7 +307,7 @@ public final class Supervisor implements AutoCloseable {
 
     private void watch(String name, SupervisedProcess process) throws IOException {
         var watcher =
-                new Pulse.Watcher() {
+                new LifeCheck.Watcher() {
                     @Override
                     public void lives(boolean stops) {
                         process.saysThatItStops(stops);
@@ -319,7 +319,7 @@ public final class Supervisor implements AutoCloseable {
                         kill(name, process);
                     }
                 };
-        Pulse pulse = settings.pulses().begin(home.module(name), settings, watcher);
+        LifeCheck check = settings.lifeChecks().begin(home.module(name), settings, watcher);
         running.put(name, process);
         Thread.ofPlatform()
                 .name("end of " + name)
@@ -327,7 +327,7 @@ public final class Supervisor implements AutoCloseable {
                 .start(
                         () -> {
                             int code = process.awaitEnd();
-                            settings.pulses().end(name, pulse);
+                            settings.lifeChecks().end(name, check);
                             endedAsync(name, process, code);
                         });
     }
@@ -389,8 +389,8 @@ public final class Supervisor implements AutoCloseable {
         return dead;
     }
 
-    private void clean(String name, String death) {
-        LOG.log(System.Logger.Level.WARNING, "module {0}: {1}", name, death);
+    private void clean(String name, List<String> death) {
+        LOG.log(System.Logger.Level.WARNING, "module {0}: {1}", name, String.join(": ", death));
         try {
             cleaner.clean(name, death);
         } catch (RuntimeException e) {

@@ -1,5 +1,7 @@
 package safekit.node.warden;
 
+import java.util.List;
+
 /**
  * Removes what a dead module process left: mounts, addresses, running scripts, rules in the kernel.
  */
@@ -14,7 +16,7 @@ public interface Cleaner {
     /**
      * Cleans up; on return a new process may start. It is called once for each death.
      *
-     * @param death how the process ended, in words for the log of the module
+     * @param death how the process ended, in lines for the log of the module
      */
-    void clean(String module, String death);
+    void clean(String module, List<String> death);
 }

@@ -13,7 +13,6 @@ import safekit.core.script.Action;
 import safekit.core.script.ScriptCall;
 import safekit.core.script.ScriptTable;
 import safekit.linux.fuse.FuseMount;
-import safekit.linux.mount.Detach;
 import safekit.linux.mount.Fence;
 import safekit.node.address.VirtualAddresses;
 import safekit.node.farm.FarmTraffic;
@@ -69,7 +68,7 @@ public final class Leftovers {
                     problems,
                     "detach " + directory,
                     () -> {
-                        boolean _ = Detach.top(directory, FuseMount.TYPE);
+                        boolean _ = FuseMount.detachDead(directory);
                     });
             attempt(
                     problems,

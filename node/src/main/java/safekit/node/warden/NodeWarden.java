@@ -122,13 +122,13 @@ public final class NodeWarden implements StandIn, Cleaner {
     }
 
     @Override
-    public void clean(String module, String death) {
+    public void clean(String module, List<String> death) {
         synchronized (this) {
             died.add(module);
         }
         ModuleHome its = home.module(module);
         try (var log = new ModuleLog(its.log())) {
-            log.write(new LogLine(Level.E, "safeadmin", 0, death), 0);
+            death.forEach(line -> log.write(new LogLine(Level.E, "safeadmin", 0, line), 0));
             ModuleConfig config = modules.readable(module);
             if (config == null) {
                 return;

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import safekit.core.config.module.ModuleReader;
-import safekit.core.config.module.address.Interface;
+import safekit.core.config.module.address.InterfaceConfig;
 
 class VirtualAddressesTest {
-    private static Interface with(String attributes) {
+    private static InterfaceConfig with(String attributes) {
         String config =
                 """
                 <safe><service mode="mirror"><vip><interface_list><interface %s><real_interface>
@@ -22,7 +22,7 @@ class VirtualAddressesTest {
         return Objects.requireNonNull(module.vip()).interfaces().getFirst();
     }
 
-    private static List<Long> millis(Interface pace) {
+    private static List<Long> millis(InterfaceConfig pace) {
         return VirtualAddresses.announcements(pace).map(each -> each.toMillis()).toList();
     }
 

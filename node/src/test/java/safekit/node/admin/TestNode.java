@@ -196,7 +196,7 @@ final class TestNode implements AutoCloseable {
                     }
 
                     @Override
-                    public void clean(String module, String death) {
+                    public void clean(String module, List<String> death) {
                         told(mine, "clean");
                         cleaning.run();
                     }

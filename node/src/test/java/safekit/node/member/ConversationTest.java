@@ -15,10 +15,10 @@ import org.junit.jupiter.api.Timeout;
 import safekit.core.balance.Neighbour;
 import safekit.core.farm.Membership;
 import safekit.core.farm.View;
+import safekit.core.wire.Envelope;
 import safekit.core.wire.Header;
 import safekit.core.wire.Identity;
 import safekit.core.wire.Kind;
-import safekit.core.wire.Message;
 
 @Timeout(60)
 class ConversationTest {
@@ -46,7 +46,7 @@ class ConversationTest {
         public void heard(int node, List<Neighbour> interfaces) {}
 
         @Override
-        public void heard(Message message) {}
+        public void heard(Envelope message) {}
 
         @Override
         public void turn(long alive) {

@@ -102,7 +102,7 @@ public final class QuarantineWriter {
     }
 
     /** Whether so many more bytes may be saved. The quarantine may take half of the free space. */
-    public boolean takes(long bytes) {
+    public boolean hasRoomFor(long bytes) {
         return size() + bytes <= most;
     }
 

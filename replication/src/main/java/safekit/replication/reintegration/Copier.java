@@ -46,7 +46,7 @@ final class Copier implements AutoCloseable {
     private final TreeAccess tree;
     private final Pieces pieces;
     private final Readers readers;
-    private final Questions questions;
+    private final OpenQuestions questions;
     private final FileCopy files;
     private final SmallFiles small;
     private final FileQueue unseen = new FileQueue();
@@ -72,7 +72,7 @@ final class Copier implements AutoCloseable {
         this.tree = tree;
         this.pieces = pieces;
         readers = new Readers(sender, pieces, settings.readers());
-        questions = new Questions(settings.timeoutNanos());
+        questions = new OpenQuestions(settings.timeoutNanos());
         files = new FileCopy(sender, tree, pieces, readers, questions, settings, limit);
         small =
                 new SmallFiles(

@@ -36,7 +36,7 @@ final class FileCopy {
     private final TreeAccess tree;
     private final Pieces pieces;
     private final Readers readers;
-    private final Questions questions;
+    private final OpenQuestions questions;
     private final CopySettings settings;
     private final BandwidthLimit limit;
     private final BlockHash hash = new Xxh3();
@@ -53,7 +53,7 @@ final class FileCopy {
             TreeAccess tree,
             Pieces pieces,
             Readers readers,
-            Questions questions,
+            OpenQuestions questions,
             CopySettings settings,
             BandwidthLimit limit) {
         this.sender = sender;

@@ -32,10 +32,14 @@ final class MovedFiles {
     private final TreeAccess tree;
     private final Pieces pieces;
     private final Readers readers;
-    private final Questions questions;
+    private final OpenQuestions questions;
 
     MovedFiles(
-            Sender sender, TreeAccess tree, Pieces pieces, Readers readers, Questions questions) {
+            Sender sender,
+            TreeAccess tree,
+            Pieces pieces,
+            Readers readers,
+            OpenQuestions questions) {
         this.sender = sender;
         this.tree = tree;
         this.pieces = pieces;

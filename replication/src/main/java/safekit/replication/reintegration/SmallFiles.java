@@ -34,7 +34,7 @@ final class SmallFiles {
     private final TreeAccess tree;
     private final Pieces pieces;
     private final Readers readers;
-    private final Questions questions;
+    private final OpenQuestions questions;
     private final FileCopy copy;
     private final BandwidthLimit limit;
     private final long trustedUntil;
@@ -46,7 +46,7 @@ final class SmallFiles {
             TreeAccess tree,
             Pieces pieces,
             Readers readers,
-            Questions questions,
+            OpenQuestions questions,
             FileCopy copy,
             BandwidthLimit limit,
             long trustedUntil) {

@@ -14,7 +14,7 @@
  *       MovedFiles}
  *   <li>{@code DirectoryListing}, {@code SmallFiles}, {@code FileCopy}, {@code ZoneWork}: names,
  *       small files, large ones by zones
- *   <li>{@code Pieces} hold still what they read and send; {@code Readers}, {@code Questions},
+ *   <li>{@code Pieces} hold still what they read and send; {@code Readers}, {@code OpenQuestions},
  *       {@code Refinement}, {@code BandwidthLimit}
  *   <li>{@code CopyMeter}, {@code CopyEstimator}: how far it is, what there is to do
  * </ul>

@@ -51,7 +51,7 @@ final class Applier {
             boolean lenient,
             OverwriteListener listener,
             Consumer<FileId> detail,
-            Findings verification) {
+            FoundDifferences verification) {
         this.listener = listener;
         this.tree = listener.equals(OverwriteListener.NONE) ? all : new ObservedTree(all, listener);
         this.lenient = lenient;

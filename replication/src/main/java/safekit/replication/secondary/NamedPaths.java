@@ -29,8 +29,8 @@ final class NamedPaths {
 
     /** Called when a file or directory gets another path, or two exchange their paths. */
     void move(Path from, Path to, boolean exchanged) {
-        List<Path> moved = taken(from, to);
-        List<Path> back = taken(to, from);
+        List<Path> moved = takeMoved(from, to);
+        List<Path> back = takeMoved(to, from);
         paths.addAll(moved);
         paths.addAll(exchanged ? back : List.of());
     }
@@ -38,7 +38,7 @@ final class NamedPaths {
     /**
      * Takes out the paths at or below {@code from}. Returns what they are called after the move.
      */
-    private List<Path> taken(Path from, Path to) {
+    private List<Path> takeMoved(Path from, Path to) {
         int depth = from.names().size();
         var old = new ArrayList<Path>();
         for (Path path : paths.tailSet(from)) {

@@ -313,7 +313,7 @@ public final class Quarantine implements OverwriteListener {
     private @Nullable ByteBuffer content(Version of, int number, long offset, int length)
             throws IOException {
         QuarantineWriter to = open();
-        if (!to.takes(length)) {
+        if (!to.hasRoomFor(length)) {
             if (!full) {
                 full = true;
                 tell(Message.QUARANTINE_FULL.line(to.id(), to.size(), ManifestNames.text(of.path)));

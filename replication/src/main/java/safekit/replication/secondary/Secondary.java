@@ -50,7 +50,7 @@ public final class Secondary {
     private final Report report;
     private final Consumer<String> failure;
     private final CheckpointHeld held;
-    private final Findings verification;
+    private final FoundDifferences verification;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Backlog backlog = new Backlog();
@@ -95,7 +95,7 @@ public final class Secondary {
             Report report,
             Consumer<String> failure,
             CheckpointHeld held,
-            Findings verification) {
+            FoundDifferences verification) {
         this.tree = tree;
         this.causes = causes;
         this.confirmations = new Confirmations(onReceipt);
@@ -259,17 +259,17 @@ public final class Secondary {
         locked(() -> {});
     }
 
-    /** Whether frames of this session are taken. */
-    private boolean taken(QueuedFrame.Session now) {
+    /** Whether this secondary still applies the frames of this session. */
+    private boolean accepts(QueuedFrame.Session now) {
         return now.equals(session) && !failed && !closed;
     }
 
     private void operations(QueuedFrame.Session now, Link link, FrameReader frame, ByteBuffer bytes)
             throws Refused {
-        while (backlog.crowded() && taken(now)) {
+        while (backlog.crowded() && accepts(now)) {
             changed.awaitUninterruptibly();
         }
-        if (!taken(now)) {
+        if (!accepts(now)) {
             return;
         }
         now.receiver().frame(frame.session(), frame.sequence());

@@ -33,10 +33,10 @@ final class TreeComparison {
 
     private final TreeAccess tree;
     private final Applier live;
-    private final Findings report;
+    private final FoundDifferences report;
     private final BlockHash hash = new Xxh3();
 
-    TreeComparison(TreeAccess tree, Applier live, Findings report) {
+    TreeComparison(TreeAccess tree, Applier live, FoundDifferences report) {
         this.tree = tree;
         this.live = live;
         this.report = report;

@@ -79,7 +79,7 @@ public final class Connection {
     private @Nullable Link current;
     private long attempt;
     private long taken;
-    private @Nullable Call calling;
+    private @Nullable ConnectAttempt calling;
     private @Nullable Header lastCalled;
     private volatile long session;
 
@@ -139,7 +139,7 @@ public final class Connection {
     /** Connects to the other node. The stream before is closed. */
     public void open(Runnable up, Consumer<String> failed) {
         long mine = next();
-        Call call =
+        ConnectAttempt call =
                 endpoint.call(
                         greeting -> {
                             if (useIfWanted(mine, greeting)) {
@@ -154,14 +154,14 @@ public final class Connection {
         calls(mine, call);
     }
 
-    private synchronized void calls(long mine, Call call) {
+    private synchronized void calls(long mine, ConnectAttempt call) {
         if (taken != mine) {
             calling = call;
         }
     }
 
     private void abandonCall() {
-        Call call = calling;
+        ConnectAttempt call = calling;
         calling = null;
         if (call != null) {
             call.abandon();

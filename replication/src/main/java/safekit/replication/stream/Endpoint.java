@@ -162,8 +162,8 @@ public final class Endpoint {
      *
      * @return to abandon it
      */
-    public Call call(Consumer<Greeting> connected, Consumer<String> failed) {
-        var call = new Call(connected, failed, report::note);
+    public ConnectAttempt call(Consumer<Greeting> connected, Consumer<String> failed) {
+        var call = new ConnectAttempt(connected, failed, report::note);
         long stream = Greeting.random();
         int connections = seals.settings().connections();
         for (int place = 0; place < connections; place++) {
@@ -173,7 +173,7 @@ public final class Endpoint {
         return call;
     }
 
-    private void connect(Call call, Lane lane) {
+    private void connect(ConnectAttempt call, Lane lane) {
         try {
             SocketChannel socket = call.open();
             GreetingSeals by = seals;

@@ -6,6 +6,7 @@ import safekit.core.replication.Moment;
 import safekit.core.replication.Operation;
 import safekit.linux.file.FileStatus;
 import safekit.linux.file.LowerFile;
+import safekit.linux.sys.AttributeCalls;
 import safekit.linux.sys.Errno;
 import safekit.linux.sys.Memory;
 import safekit.linux.sys.Scratch;
@@ -44,7 +45,7 @@ final class LowerAttributes {
         if (result != 0 || !(access || modify)) {
             return result;
         }
-        int omit = safekit.linux.sys.Attributes.OMIT;
+        int omit = AttributeCalls.OMIT;
         return LowerFile.setTimes(
                 descriptor,
                 accessed.seconds(),

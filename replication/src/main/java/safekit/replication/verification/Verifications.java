@@ -8,7 +8,7 @@ import safekit.core.wire.Signal;
 import safekit.replication.primary.Sender;
 import safekit.replication.reintegration.Cancelled;
 import safekit.replication.reintegration.Pieces;
-import safekit.replication.secondary.Findings;
+import safekit.replication.secondary.FoundDifferences;
 import safekit.replication.settings.CopySettings;
 import safekit.replication.settings.ReplicationSettings;
 import safekit.replication.settings.Report;
@@ -26,7 +26,7 @@ public final class Verifications {
     private final TreeAccess tree;
     private final ReplicationSettings settings;
     private final Report report;
-    private final Findings found = new Findings();
+    private final FoundDifferences found = new FoundDifferences();
 
     /** Guarded by the sender's lock. */
     private @Nullable Verifier running;
@@ -40,7 +40,7 @@ public final class Verifications {
     }
 
     /** What the secondary found. */
-    public Findings found() {
+    public FoundDifferences found() {
         return found;
     }
 

@@ -16,8 +16,8 @@ import safekit.replication.primary.ChangeLocks;
 import safekit.replication.primary.Sender;
 import safekit.replication.reintegration.Cancelled;
 import safekit.replication.reintegration.DirectoryListing;
+import safekit.replication.reintegration.OpenQuestions;
 import safekit.replication.reintegration.Pieces;
-import safekit.replication.reintegration.Questions;
 import safekit.replication.reintegration.Readers;
 import safekit.replication.settings.CopySettings;
 import safekit.replication.tree.TreeAccess;
@@ -39,7 +39,7 @@ final class Verifier {
     private final Sender sender;
     private final TreeAccess tree;
     private final Pieces pieces;
-    private final Questions questions;
+    private final OpenQuestions questions;
     private final VerifiedFile reader;
     private final FileQueue directories = new FileQueue();
     private long files;
@@ -49,7 +49,7 @@ final class Verifier {
         this.sender = sender;
         this.tree = tree;
         this.pieces = pieces;
-        questions = new Questions(settings.timeoutNanos());
+        questions = new OpenQuestions(settings.timeoutNanos());
         reader = new VerifiedFile(tree, settings.zoneBytes());
     }
 

@@ -38,7 +38,8 @@ class ApplierTest {
         Files.createDirectory(directory.resolve("new"));
         Files.createFile(directory.resolve("old/file"));
         var tree = new HandleTree(List.of(LowerTree.open(directory)));
-        var applier = new Applier(tree, false, OverwriteListener.NONE, _ -> {}, new Findings());
+        var applier =
+                new Applier(tree, false, OverwriteListener.NONE, _ -> {}, new FoundDifferences());
         var from = new FileId(1, 1);
         var to = new FileId(2, 1);
         FileId root = FileId.root(0);
@@ -67,7 +68,8 @@ class ApplierTest {
             throws IOException {
         Files.createFile(directory.resolve("file"));
         var tree = new HandleTree(List.of(LowerTree.open(directory)));
-        var applier = new Applier(tree, false, OverwriteListener.NONE, _ -> {}, new Findings());
+        var applier =
+                new Applier(tree, false, OverwriteListener.NONE, _ -> {}, new FoundDifferences());
         var file = new FileId(1, 1);
         FileId root = FileId.root(0);
         var at = new Moment(1000, 0);
@@ -96,7 +98,7 @@ class ApplierTest {
         byte[] way = "d".getBytes(UTF_8);
         new MovedNames(tree, Exclusions.NONE, each -> fail("nothing differs, not " + each))
                 .visit(node.id(), way, way);
-        new Applier(tree, true, OverwriteListener.NONE, _ -> {}, new Findings())
+        new Applier(tree, true, OverwriteListener.NONE, _ -> {}, new FoundDifferences())
                 .removeAll(top, node);
         assertThat(directory).isEmptyDirectory();
     }

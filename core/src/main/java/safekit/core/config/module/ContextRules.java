@@ -13,8 +13,8 @@ import safekit.core.config.Position;
 import safekit.core.config.Spelling;
 import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.cluster.Lan;
+import safekit.core.config.module.address.AddressConfig;
 import safekit.core.config.module.address.Group;
-import safekit.core.config.module.address.VirtualAddress;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.module.network.Farm;
 import safekit.core.config.module.network.Heart;
@@ -232,7 +232,7 @@ final class ContextRules {
                                             address.key(),
                                             "belongs to the module " + other.name()));
         }
-        for (VirtualAddress address : config.virtualAddresses()) {
+        for (AddressConfig address : config.virtualAddresses()) {
             String owner = taken.get(address.address().key());
             if (owner != null) {
                 findings.error(

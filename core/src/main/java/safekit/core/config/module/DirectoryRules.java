@@ -68,7 +68,7 @@ final class DirectoryRules {
                 other.directories().stream()
                         .filter(taken -> overlap(directory.directory(), Paths.normal(taken)))
                         .findFirst()
-                        .ifPresent(taken -> taken(directory, other, taken, findings));
+                        .ifPresent(taken -> reportOverlap(directory, other, taken, findings));
             }
         }
     }
@@ -85,7 +85,7 @@ final class DirectoryRules {
         }
     }
 
-    private static void taken(
+    private static void reportOverlap(
             ReplicatedDirectory directory, OtherModule other, String taken, Findings findings) {
         findings.error(
                 directory.source().of("dir"),

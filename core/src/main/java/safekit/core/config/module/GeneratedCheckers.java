@@ -13,9 +13,9 @@ import safekit.core.config.IpAddress;
 import safekit.core.config.Parsed;
 import safekit.core.config.Position;
 import safekit.core.config.cluster.Names;
-import safekit.core.config.module.address.Interface;
+import safekit.core.config.module.address.AddressConfig;
+import safekit.core.config.module.address.InterfaceConfig;
 import safekit.core.config.module.address.LocalAddress;
-import safekit.core.config.module.address.VirtualAddress;
 import safekit.core.config.module.address.VirtualIp;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.module.checker.Checker.When;
@@ -109,8 +109,8 @@ public final class GeneratedCheckers {
                                                                                 .equals(at)));
     }
 
-    private void forInterface(Interface networkInterface) {
-        for (VirtualAddress virtual : networkInterface.addresses()) {
+    private void forInterface(InterfaceConfig networkInterface) {
+        for (AddressConfig virtual : networkInterface.addresses()) {
             if (virtual.address().equals(HostAddress.UNREADABLE)) {
                 continue; // Its error is told already.
             }
@@ -140,7 +140,7 @@ public final class GeneratedCheckers {
         }
     }
 
-    private void link(Interface networkInterface, VirtualAddress virtual, IpAddress address) {
+    private void link(InterfaceConfig networkInterface, AddressConfig virtual, IpAddress address) {
         LocalAddress local = localAddress(networkInterface, virtual, address);
         if (local == null) {
             boolean named = !networkInterface.name().isEmpty();
@@ -163,7 +163,7 @@ public final class GeneratedCheckers {
         }
     }
 
-    private void ofNoHost(VirtualAddress virtual, IpAddress address, int prefix) {
+    private void ofNoHost(AddressConfig virtual, IpAddress address, int prefix) {
         boolean lowest = address.network(prefix).equals(address);
         if (!address.isSix() && prefix < 31 && (lowest || address.isBroadcast(prefix))) {
             findings.error(
@@ -191,7 +191,7 @@ public final class GeneratedCheckers {
      * interface that the file names.
      */
     private @Nullable LocalAddress localAddress(
-            Interface networkInterface, VirtualAddress virtual, IpAddress address) {
+            InterfaceConfig networkInterface, AddressConfig virtual, IpAddress address) {
         List<LocalAddress> candidates =
                 localAddresses.stream()
                         .filter(local -> local.address().isSix() == address.isSix())
@@ -208,12 +208,12 @@ public final class GeneratedCheckers {
         return named ? candidates.getFirst() : null;
     }
 
-    private static boolean isOn(LocalAddress local, Interface networkInterface) {
+    private static boolean isOn(LocalAddress local, InterfaceConfig networkInterface) {
         String name = networkInterface.name();
         return name.isEmpty() || name.equals(local.interfaceName());
     }
 
-    private static int prefix(VirtualAddress virtual, LocalAddress local) {
+    private static int prefix(AddressConfig virtual, LocalAddress local) {
         return virtual.netmaskLength() < 0 ? local.prefixLength() : virtual.netmaskLength();
     }
 

@@ -3,7 +3,7 @@ package safekit.core.config.module;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import safekit.core.config.module.address.VirtualAddress;
+import safekit.core.config.module.address.AddressConfig;
 import safekit.core.config.module.address.VirtualIp;
 import safekit.core.config.module.application.Errd;
 import safekit.core.config.module.application.User;
@@ -84,7 +84,7 @@ public record ModuleConfig(
     }
 
     /** The virtual addresses; empty without {@code <vip>}. */
-    public List<VirtualAddress> virtualAddresses() {
+    public List<AddressConfig> virtualAddresses() {
         return vip == null ? List.of() : vip.addresses();
     }
 

@@ -2,7 +2,7 @@ package safekit.core.config.module;
 
 import java.util.List;
 import safekit.core.config.HostAddress;
-import safekit.core.config.module.address.VirtualAddress;
+import safekit.core.config.module.address.AddressConfig;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 
 /** The directories and virtual addresses that another module of this node uses already. */
@@ -18,6 +18,6 @@ public record OtherModule(
         return new OtherModule(
                 name,
                 config.directories().stream().map(ReplicatedDirectory::directory).toList(),
-                config.virtualAddresses().stream().map(VirtualAddress::address).toList());
+                config.virtualAddresses().stream().map(AddressConfig::address).toList());
     }
 }

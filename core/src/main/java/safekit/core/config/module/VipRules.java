@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Set;
 import safekit.core.config.Findings;
 import safekit.core.config.HostAddress;
+import safekit.core.config.module.address.AddressConfig;
+import safekit.core.config.module.address.AddressConfig.Where;
 import safekit.core.config.module.address.AddressHolder;
 import safekit.core.config.module.address.Group;
-import safekit.core.config.module.address.Interface;
-import safekit.core.config.module.address.VirtualAddress;
-import safekit.core.config.module.address.VirtualAddress.Where;
+import safekit.core.config.module.address.InterfaceConfig;
 import safekit.core.config.module.address.VirtualIp;
 import safekit.core.config.module.service.Mode;
 import safekit.core.config.xml.Source;
@@ -37,7 +37,7 @@ final class VipRules {
         if (vip == null || mode == Mode.LIGHT) {
             return;
         }
-        for (Interface each : vip.interfaces()) {
+        for (InterfaceConfig each : vip.interfaces()) {
             networkInterface(each);
         }
         if (vip.interfaces().isEmpty()) {
@@ -51,7 +51,7 @@ final class VipRules {
         }
     }
 
-    private void networkInterface(Interface networkInterface) {
+    private void networkInterface(InterfaceConfig networkInterface) {
         if (networkInterface.holders().isEmpty()) {
             String child = mode == Mode.FARM ? "virtual_interface" : "real_interface";
             error(
@@ -103,7 +103,7 @@ final class VipRules {
         }
     }
 
-    private void where(AddressHolder holder, VirtualAddress address) {
+    private void where(AddressHolder holder, AddressConfig address) {
         Where where = address.where();
         boolean real = holder instanceof AddressHolder.Real;
         boolean allowed =
@@ -126,10 +126,10 @@ final class VipRules {
     }
 
     private void duplicates(VirtualIp vip) {
-        Map<String, VirtualAddress> seen = new LinkedHashMap<>();
-        for (VirtualAddress address : vip.addresses()) {
+        Map<String, AddressConfig> seen = new LinkedHashMap<>();
+        for (AddressConfig address : vip.addresses()) {
             boolean readable = !address.address().equals(HostAddress.UNREADABLE);
-            VirtualAddress earlier =
+            AddressConfig earlier =
                     readable ? seen.putIfAbsent(address.address().key(), address) : null;
             if (earlier != null) {
                 findings.error(

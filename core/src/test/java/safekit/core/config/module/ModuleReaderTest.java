@@ -12,7 +12,7 @@ import safekit.core.config.Finding;
 import safekit.core.config.Fixtures;
 import safekit.core.config.Position;
 import safekit.core.config.module.address.Group;
-import safekit.core.config.module.address.Interface;
+import safekit.core.config.module.address.InterfaceConfig;
 import safekit.core.config.module.address.VirtualIp;
 import safekit.core.config.module.application.User;
 import safekit.core.config.module.checker.Checker;
@@ -100,7 +100,7 @@ class ModuleReaderTest {
         VirtualIp vip = requireNonNull(config.vip());
         assertThat(vip.tcpReset()).isTrue();
         assertThat(vip.scriptControl()).isFalse();
-        Interface networkInterface = vip.interfaces().getFirst();
+        InterfaceConfig networkInterface = vip.interfaces().getFirst();
         assertThat(networkInterface.arpReroute()).isFalse();
         assertThat(networkInterface.arpInterval()).isEqualTo(Duration.ofSeconds(60));
         assertThat(networkInterface.arpElapse()).isEqualTo(Duration.ofMinutes(20));

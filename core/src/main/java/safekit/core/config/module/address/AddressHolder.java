@@ -10,12 +10,12 @@ import safekit.core.config.xml.Source;
  */
 public sealed interface AddressHolder {
     /** The addresses in the order of the file. */
-    List<VirtualAddress> addresses();
+    List<AddressConfig> addresses();
 
     Source source();
 
     /** {@code <real_interface>}: further addresses of the interface itself. */
-    record Real(List<VirtualAddress> addresses, Source source) implements AddressHolder {
+    record Real(List<AddressConfig> addresses, Source source) implements AddressHolder {
         public Real {
             addresses = List.copyOf(addresses);
         }
@@ -25,7 +25,7 @@ public sealed interface AddressHolder {
      * {@code <virtual_interface>}: addresses that several nodes share. If {@code mac} is empty, the
      * MAC address follows from the first IP address.
      */
-    record Virtual(Type type, String mac, List<VirtualAddress> addresses, Source source)
+    record Virtual(Type type, String mac, List<AddressConfig> addresses, Source source)
             implements AddressHolder {
         public Virtual {
             addresses = List.copyOf(addresses);

@@ -25,7 +25,7 @@ public final class VipReader {
         ElementReader reader = new ElementReader(element, findings);
         boolean tcpReset = reader.onOff("tcpreset", true);
         boolean scriptControl = reader.onOff("scriptcontrol", false);
-        List<Interface> interfaces = new ArrayList<>();
+        List<InterfaceConfig> interfaces = new ArrayList<>();
         XmlElement interfaceList = reader.child("interface_list");
         if (interfaceList != null) {
             ElementReader listReader = new ElementReader(interfaceList, findings);
@@ -45,7 +45,7 @@ public final class VipReader {
         return new VirtualIp(tcpReset, scriptControl, interfaces, groups, reader.source());
     }
 
-    private Interface networkInterface(XmlElement element) {
+    private InterfaceConfig networkInterface(XmlElement element) {
         ElementReader reader = new ElementReader(element, findings);
         List<AddressHolder> holders = new ArrayList<>();
         for (XmlElement real : reader.children("real_interface")) {
@@ -56,8 +56,8 @@ public final class VipReader {
         for (XmlElement virtual : reader.children("virtual_interface")) {
             holders.add(virtual(virtual));
         }
-        Interface read =
-                new Interface(
+        InterfaceConfig read =
+                new InterfaceConfig(
                         reader.text("name", ""),
                         reader.onOff("check", true),
                         reader.onOff("arpreroute", false),
@@ -79,7 +79,7 @@ public final class VipReader {
         if (!mac.isEmpty() && !isUnicastMac(mac)) {
             reader.invalid("addr", mac, "six bytes of a unicast MAC, as 5A:FE:01:02:03:04", "");
         }
-        List<VirtualAddress> addresses = addresses(reader);
+        List<AddressConfig> addresses = addresses(reader);
         reader.finish();
         return new AddressHolder.Virtual(type, mac, addresses, reader.source());
     }
@@ -89,8 +89,8 @@ public final class VipReader {
         return sixBytes && (Integer.parseInt(mac.substring(0, 2), 16) & 1) == 0;
     }
 
-    private List<VirtualAddress> addresses(ElementReader holder) {
-        List<VirtualAddress> addresses = new ArrayList<>();
+    private List<AddressConfig> addresses(ElementReader holder) {
+        List<AddressConfig> addresses = new ArrayList<>();
         holder.children("virtual_addr").forEach(each -> addresses.add(address(each)));
         if (addresses.isEmpty()) {
             findings.error(
@@ -102,7 +102,7 @@ public final class VipReader {
         return addresses;
     }
 
-    private VirtualAddress address(XmlElement element) {
+    private AddressConfig address(XmlElement element) {
         ElementReader reader = new ElementReader(element, findings);
         String text = reader.required("addr");
         HostAddress address = HostAddress.parse(text);
@@ -111,10 +111,10 @@ public final class VipReader {
         if (bad && !text.isEmpty()) {
             reader.invalid("addr", text, ADDRESS_EXPECTED, "");
         }
-        VirtualAddress read =
-                new VirtualAddress(
+        AddressConfig read =
+                new AddressConfig(
                         address == null ? HostAddress.UNREADABLE : address,
-                        reader.requiredChoice("where", VirtualAddress.Where.ONE_SIDE_ALIAS),
+                        reader.requiredChoice("where", AddressConfig.Where.ONE_SIDE_ALIAS),
                         reader.onOff("check", true),
                         reader.onOff("connections", false),
                         netmask(reader, literal),

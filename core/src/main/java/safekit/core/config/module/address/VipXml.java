@@ -27,7 +27,7 @@ public final class VipXml {
         return builder.build();
     }
 
-    private static XmlElement networkInterface(Interface networkInterface) {
+    private static XmlElement networkInterface(InterfaceConfig networkInterface) {
         XmlBuilder builder =
                 new XmlBuilder("interface", networkInterface.source())
                         .setUnlessEmpty("name", networkInterface.name())
@@ -54,7 +54,7 @@ public final class VipXml {
         return builder.build();
     }
 
-    private static XmlElement address(VirtualAddress address) {
+    private static XmlElement address(AddressConfig address) {
         int netmask = address.netmaskLength();
         return new XmlBuilder("virtual_addr", address.source())
                 .set("addr", address.address().host())

@@ -10,7 +10,7 @@ import safekit.core.config.xml.Source;
 public record VirtualIp(
         boolean tcpReset,
         boolean scriptControl,
-        List<Interface> interfaces,
+        List<InterfaceConfig> interfaces,
         List<Group> groups,
         Source source) {
     public VirtualIp {
@@ -19,7 +19,7 @@ public record VirtualIp(
     }
 
     /** All virtual addresses in the order of the file. */
-    public List<VirtualAddress> addresses() {
+    public List<AddressConfig> addresses() {
         return interfaces.stream().flatMap(each -> each.addresses().stream()).toList();
     }
 }

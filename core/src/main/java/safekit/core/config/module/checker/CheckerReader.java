@@ -75,7 +75,8 @@ public final class CheckerReader {
                     case "ip" -> ip(reader);
                     case "custom" -> custom(reader);
                     case "module" -> module(reader);
-                    default -> splitbrain(reader);
+                    case "splitbrain" -> splitbrain(reader);
+                    default -> throw new IllegalStateException("no reader for " + element.name());
                 };
         reader.finish();
         if (checker != null) {

@@ -8,10 +8,10 @@ import java.util.HashSet;
 import java.util.Set;
 
 /** Finds the supplementary groups of a process, which requests do not tell. */
-final class Groups {
+final class SupplementaryGroups {
     private static final String LINE = "Groups:";
 
-    private Groups() {}
+    private SupplementaryGroups() {}
 
     /**
      * The groups of this process. None when it has ended, or when it is in another process

@@ -14,7 +14,7 @@ import safekit.core.bytes.Refused;
  * One attempt to connect to the other node, by all connections of the stream. Each of them is
  * greeted. Thread-safe.
  */
-public final class Call {
+public final class ConnectAttempt {
     private final WaitingConnections waiting = new WaitingConnections();
     private final List<SocketChannel> sockets = new ArrayList<>();
     private final Consumer<Greeting> connected;
@@ -28,7 +28,7 @@ public final class Call {
      *
      * @param notes what went wrong and changes nothing
      */
-    Call(Consumer<Greeting> connected, Consumer<String> failed, Consumer<String> notes) {
+    ConnectAttempt(Consumer<Greeting> connected, Consumer<String> failed, Consumer<String> notes) {
         this.connected = connected;
         this.failed = failed;
         this.notes = notes;

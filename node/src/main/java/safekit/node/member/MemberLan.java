@@ -9,12 +9,12 @@ import java.util.TreeMap;
 import safekit.node.socket.LanSocket;
 
 /** A network and the nodes that were heard on it. Not thread-safe. */
-final class Lan {
+final class MemberLan {
     final LanRoutes routes;
     final LanSocket socket;
     private final Map<Integer, Long> heardAt = new TreeMap<>();
 
-    Lan(LanRoutes routes) {
+    MemberLan(LanRoutes routes) {
         this.routes = routes;
         socket = new LanSocket(routes.local());
     }

@@ -7,7 +7,7 @@ import safekit.linux.sys.Memory;
  * Builds the answer to a request: a header of 16 bytes and a body. Each worker has one and uses it
  * again.
  */
-final class Answer {
+final class AnswerBuffer {
     static final int HEADER_BYTES = 16;
     static final int ENTRY_BYTES = 128;
     static final int ATTRIBUTES_BYTES = 104;
@@ -21,7 +21,7 @@ final class Answer {
 
     private final long timeoutSeconds;
 
-    Answer(long address, int bytes, long timeoutSeconds) {
+    AnswerBuffer(long address, int bytes, long timeoutSeconds) {
         this.address = address;
         this.capacity = bytes - HEADER_BYTES;
         this.timeoutSeconds = timeoutSeconds;

@@ -9,7 +9,7 @@ import safekit.core.config.xml.Source;
  * whose network has the virtual address. With {@code arpReroute} the node announces the addresses
  * every {@code arpInterval}, for {@code arpElapse}.
  */
-public record Interface(
+public record InterfaceConfig(
         String name,
         boolean check,
         boolean arpReroute,
@@ -17,12 +17,12 @@ public record Interface(
         Duration arpElapse,
         List<AddressHolder> holders,
         Source source) {
-    public Interface {
+    public InterfaceConfig {
         holders = List.copyOf(holders);
     }
 
     /** The virtual addresses in the order of the file. */
-    public List<VirtualAddress> addresses() {
+    public List<AddressConfig> addresses() {
         return holders.stream().flatMap(holder -> holder.addresses().stream()).toList();
     }
 }

@@ -4,18 +4,18 @@ import safekit.core.wire.ReplayWindow;
 import safekit.node.socket.LanSocket;
 
 /** The heartbeats on one network. One thread opens, closes and reads the socket; another sends. */
-final class Channel {
+final class HeartbeatChannel {
     final int lan;
     final Route route;
     final LanSocket socket;
     final ReplayWindow beats;
     final ReplayWindow resources;
 
-    Channel(int lan, Route route) {
+    HeartbeatChannel(int lan, Route route) {
         this(lan, route, new ReplayWindow(), new ReplayWindow());
     }
 
-    private Channel(int lan, Route route, ReplayWindow beats, ReplayWindow resources) {
+    private HeartbeatChannel(int lan, Route route, ReplayWindow beats, ReplayWindow resources) {
         this.lan = lan;
         this.route = route;
         this.beats = beats;
@@ -24,8 +24,8 @@ final class Channel {
     }
 
     /** The same heartbeat with other addresses. Beats that came here are refused there. */
-    Channel on(int number, Route next) {
-        return new Channel(number, next, beats, resources);
+    HeartbeatChannel on(int number, Route next) {
+        return new HeartbeatChannel(number, next, beats, resources);
     }
 
     String ident() {

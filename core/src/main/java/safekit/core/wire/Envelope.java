@@ -17,7 +17,7 @@ import safekit.core.bytes.Writer;
  * @param header who sent what
  * @param body reads the body, which is already decrypted
  */
-public record Message(Header header, Reader body) {
+public record Envelope(Header header, Reader body) {
     /** The largest datagram in bytes. It passes any network without being cut. */
     public static final int DATAGRAM_MAX = 1200;
 
@@ -58,7 +58,7 @@ public record Message(Header header, Reader body) {
      *     only version and kind are checked, because a command may come before there is a cluster
      * @param kind the kind that is expected here
      */
-    public static Message open(ByteBuffer in, Identity me, Kind kind, Seals seals) throws Refused {
+    public static Envelope open(ByteBuffer in, Identity me, Kind kind, Seals seals) throws Refused {
         var reader = new Reader(in, false);
         Header header = Header.read(reader);
         if (header.kind() != kind) {
@@ -80,7 +80,7 @@ public record Message(Header header, Reader body) {
                             : "it is not sealed, but this node has a key");
         }
         ByteBuffer body = key == null ? clear(in, reader) : opened(in, reader, header, seals, key);
-        return new Message(header, new Reader(body, header.newer()));
+        return new Envelope(header, new Reader(body, header.newer()));
     }
 
     /**

@@ -10,7 +10,7 @@ import safekit.replication.settings.Verification.Phase;
  * Collects what a verification finds, on the secondary, which has asked for it. All differences are
  * counted, and the first ones are kept in words. Thread-safe.
  */
-public final class Findings {
+public final class FoundDifferences {
     private static final int KEPT = 10_000;
 
     private final List<Difference> differences = new ArrayList<>();

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Reads and writes the attributes (type, length, value) of a netlink message; integers are in the
  * host's byte order.
  */
-final class Attributes {
+final class NetlinkAttributes {
     private static final int HEADER = 4;
 
     /** Bits of a type that say how the value is coded, not what it is. */
@@ -19,11 +19,11 @@ final class Attributes {
 
     private final Map<Integer, byte[]> values = new TreeMap<>();
 
-    Attributes() {}
+    NetlinkAttributes() {}
 
     /** Reads the attributes from {@code offset} of {@code payload} to its end. */
-    static Attributes read(ByteBuffer payload, int offset) {
-        var attributes = new Attributes();
+    static NetlinkAttributes read(ByteBuffer payload, int offset) {
+        var attributes = new NetlinkAttributes();
         int position = offset;
         while (position + HEADER <= payload.limit()) {
             int length = Short.toUnsignedInt(payload.getShort(position));
@@ -39,21 +39,21 @@ final class Attributes {
         return attributes;
     }
 
-    Attributes put(int type, byte[] value) {
+    NetlinkAttributes put(int type, byte[] value) {
         values.put(type, value);
         return this;
     }
 
-    Attributes put(int type, int value) {
+    NetlinkAttributes put(int type, int value) {
         var bytes = ByteBuffer.allocate(4).order(ByteOrder.nativeOrder()).putInt(value);
         return put(type, bytes.array());
     }
 
-    Attributes put(int type, String text) {
+    NetlinkAttributes put(int type, String text) {
         return put(type, (text + '\0').getBytes(StandardCharsets.UTF_8));
     }
 
-    Attributes remove(int type) {
+    NetlinkAttributes remove(int type) {
         values.remove(type);
         return this;
     }

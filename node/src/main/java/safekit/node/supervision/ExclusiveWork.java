@@ -7,6 +7,6 @@ import safekit.node.local.CommandFailed;
  * Work on a module during which nothing else may happen to it: see {@link Supervisor#whileStopped}.
  */
 @FunctionalInterface
-public interface Work {
+public interface ExclusiveWork {
     void run() throws IOException, CommandFailed;
 }

@@ -4,7 +4,7 @@ package safekit.linux.fuse;
  * The numbers of the kernel's requests (linux/fuse.h): those that we serve, and those that need no
  * answer.
  */
-final class Opcode {
+final class FuseOpcode {
     static final int LOOKUP = 1;
     static final int FORGET = 2;
     static final int GETATTR = 3;
@@ -43,5 +43,5 @@ final class Opcode {
     static final int SYNCFS = 50;
     static final int TMPFILE = 51;
 
-    private Opcode() {}
+    private FuseOpcode() {}
 }

@@ -16,8 +16,8 @@ import safekit.node.local.LocalConnection;
  * answered for too long. With each question it tells the process what is known of the cluster, and
  * it asks at once when that changes. A new process may take ten times as long for its first answer.
  */
-final class Pulse implements AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(Pulse.class.getName());
+final class LifeCheck implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(LifeCheck.class.getName());
     private static final int ASKED_PER_PATIENCE = 5;
     private static final long LOOK_NANOS = 50_000_000;
 
@@ -52,7 +52,8 @@ final class Pulse implements AutoCloseable {
         void isSilent(long millis, Duration timeout);
     }
 
-    Pulse(String name, Path socket, ModuleSettings settings, Watcher watcher) throws IOException {
+    LifeCheck(String name, Path socket, ModuleSettings settings, Watcher watcher)
+            throws IOException {
         this.name = name;
         this.socket = socket;
         this.patience = settings.patience(name);

@@ -18,7 +18,7 @@ import safekit.node.local.LocalConnection;
  *
  * @param runs whether a process of the module runs
  */
-public record Questions(Home home, Predicate<String> runs) {
+public record ModuleCalls(Home home, Predicate<String> runs) {
     private static final Duration TO_BEGIN = Duration.ofSeconds(20);
     private static final Duration POLL = Duration.ofMillis(50);
 

@@ -7,7 +7,7 @@ import java.lang.invoke.MethodHandle;
  * They return 0 or the result, or the negated errno. Addresses are native memory of the caller.
  * Allocates nothing. Thread-safe.
  */
-public final class Attributes {
+public final class AttributeCalls {
     /** Bytes of struct statx. */
     public static final int STATX_BYTES = 256;
 
@@ -30,7 +30,7 @@ public final class Attributes {
     private static final MethodHandle LISTXATTR = Native.function("listxattr", 3);
     private static final MethodHandle REMOVEXATTR = Native.function("removexattr", 2);
 
-    private Attributes() {}
+    private AttributeCalls() {}
 
     /** Fills struct statx. */
     public static int status(int directory, long path, int flags, long buffer) {

@@ -5,7 +5,7 @@ import safekit.core.config.Word;
 import safekit.core.config.xml.Source;
 
 /** {@code <virtual_addr>}. If {@code netmaskLength} is -1, the netmask is that of the interface. */
-public record VirtualAddress(
+public record AddressConfig(
         HostAddress address,
         Where where,
         boolean check,

@@ -10,7 +10,7 @@ import safekit.core.wire.Signal;
  * Keeps the questions that the secondary has not answered yet. It must answer each within {@code
  * reitimeout}. Guarded by the sender's lock.
  */
-public final class Questions {
+public final class OpenQuestions {
     private static final int WINDOW = 64;
 
     /** Takes an answer. The lock is held. */
@@ -22,7 +22,7 @@ public final class Questions {
     private final long patienceNanos;
     private long since;
 
-    public Questions(long patienceNanos) {
+    public OpenQuestions(long patienceNanos) {
         this.patienceNanos = patienceNanos;
     }
 
