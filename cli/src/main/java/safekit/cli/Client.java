@@ -69,7 +69,10 @@ final class Client {
         return ask(request, new FileOutputStream(FileDescriptor.out));
     }
 
-    /** Does the same, and writes what the command prints to {@code out}. */
+    /**
+     * Sends the request as {@link #ask(Request)} does, and writes the command's standard output to
+     * {@code out}.
+     */
     int ask(Request request, OutputStream out)
             throws IOException, NotRunning, InterruptedException {
         var accepted = new FutureTask<>(() -> handOver(request));

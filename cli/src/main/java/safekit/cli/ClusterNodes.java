@@ -45,8 +45,9 @@ final class ClusterNodes implements UpgradeRun.Nodes {
     }
 
     /**
-     * What went wrong, or an empty text. A node that restarts may end before it has answered, which
-     * is no failure: nobody knows yet what became of the command.
+     * Returns the error text of a command that a node has run; empty when it succeeded. A node that
+     * restarts may end before it has answered, which is no failure: nobody knows yet what became of
+     * the command.
      */
     static String outcome(int code, List<Output> said) throws IOException {
         if (code == Main.NOT_RUNNING) {
@@ -70,7 +71,7 @@ final class ClusterNodes implements UpgradeRun.Nodes {
         return text.toString().replaceAll(NODE + ".*\n", "").replaceFirst("^" + ERROR, "").strip();
     }
 
-    /** Takes the answers of the nodes apart. */
+    /** Splits the output of a command on several nodes into one report for each node. */
     static List<NodeReport> read(List<Output> said) {
         var reports = new ArrayList<NodeReport>();
         String node = "";

@@ -115,7 +115,10 @@ public final class Main {
         return asks ? new Questions(socket).ask(request) : new Client(socket).ask(request);
     }
 
-    /** The commands that safeadmin does not carry out, because it restarts meanwhile. */
+    /**
+     * Runs {@code upgrade plan} or {@code upgrade run} in this process, because safeadmin restarts
+     * meanwhile.
+     */
     private static int upgrade(Path socket, List<String> words)
             throws UsageError, IOException, Client.NotRunning {
         if (words.stream().anyMatch(each -> each.startsWith("nodes="))) {

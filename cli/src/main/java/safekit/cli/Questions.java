@@ -17,7 +17,10 @@ import safekit.core.local.LocalMessage.Request;
  * wrong one is asked for again, with those that came after it.
  */
 final class Questions {
-    /** The exit code that stands for a question: its key, its text and the usual answer. */
+    /**
+     * The exit code by which safeadmin asks a question; its output is then the question's key, its
+     * text and the usual answer.
+     */
     private static final int ASKS = 4;
 
     private final Path socket;

@@ -37,7 +37,7 @@ final class UpgradeRun {
     private final PrintStream err;
     private final boolean interrupt;
 
-    /** The nodes at the last look. */
+    /** What each node reported when it was last asked. */
     private List<NodeReport> known = List.of();
 
     /** The nodes of the cluster, this one among them. */
@@ -303,7 +303,9 @@ final class UpgradeRun {
         known = nodes.ask();
     }
 
-    /** The same when this node's safeadmin may be away: then no node is heard. */
+    /**
+     * Asks all nodes for their reports; when this node's safeadmin is away, all count as silent.
+     */
     private void lookAgain() {
         try {
             look();

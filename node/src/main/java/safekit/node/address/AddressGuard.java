@@ -57,7 +57,7 @@ final class AddressGuard {
         return helpless;
     }
 
-    /** Ends the work. After this nothing is put back. */
+    /** Stops watching the addresses. After this nothing is put back. */
     synchronized void close() {
         closed = true;
         thread.interrupt();

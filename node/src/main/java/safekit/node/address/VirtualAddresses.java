@@ -36,10 +36,11 @@ import safekit.node.home.ModuleHome;
  */
 public final class VirtualAddresses implements Addresses {
     /**
-     * The network gets three questions 40 ms apart. RFC 5227 waits for seconds, because it is about
-     * a host that was just switched on, behind a port that does not forward yet. Here the link has
-     * been up all along, and another holder in the same network answers within about a millisecond.
-     * Clients wait for this at each takeover.
+     * How long this node asks whether another machine has an address: three questions, 40 ms apart.
+     * The standard detection of address conflicts waits for seconds, because it is about a host
+     * that was just switched on, behind a port that does not forward yet. Here the link has been up
+     * all along, and another holder in the same network answers within about a millisecond. Clients
+     * wait for this at each takeover.
      */
     private static final Duration PROBE = Duration.ofMillis(120);
 
@@ -79,7 +80,7 @@ public final class VirtualAddresses implements Addresses {
     }
 
     /**
-     * Sets nothing yet.
+     * Prepares the addresses without setting them, and never looks a name up.
      *
      * @param resolved addresses by name. {@link #drop} leaves alone what is missing here
      */
@@ -92,7 +93,7 @@ public final class VirtualAddresses implements Addresses {
     }
 
     /**
-     * The same for a module that runs.
+     * Prepares the addresses of a module that runs, without setting them.
      *
      * @param names is asked again when addresses are taken and some of them are not known
      */

@@ -1,14 +1,21 @@
 package safekit.node.check;
 
-/** The work for one checker while its window is open. */
+/**
+ * Runs one checker, by repeating a probe or running a program, while its window is open. A window
+ * is the time between two scripts in which the checker is active: see {@link
+ * safekit.core.checker.Windows}.
+ */
 interface CheckerTask extends AutoCloseable {
-    /** Is told the number of the window that is open now. Each has another number; 0 = closed. */
+    /** Tells the task which window is open now. Each window has another number; 0 = closed. */
     void window(long number);
 
-    /** Ends the work for good, without waiting. */
+    /** Ends the checker for good, without waiting. */
     void end();
 
-    /** Ends the work for good, and waits. Only threads that wait for an answer may be left. */
+    /**
+     * Ends the checker for good, and waits for its end. Only threads that wait for an answer may be
+     * left.
+     */
     @Override
     void close();
 }

@@ -183,7 +183,10 @@ public final class Checkers implements AutoCloseable {
         return false;
     }
 
-    /** Takes an answer to a question from that window, unless another window is open by now. */
+    /**
+     * Sets the checker's resource by a probe's answer, unless the window in which the probe asked
+     * is over.
+     */
     private void came(Checker checker, long window, Probe.Answer answer) {
         for (Entry entry : entries) {
             if (entry.checker.equals(checker) && entry.window == window) {
@@ -199,7 +202,10 @@ public final class Checkers implements AutoCloseable {
         }
     }
 
-    /** A program ended. It may have set its resource until then. */
+    /**
+     * Updates the resource of a custom checker whose program has ended. The program may have set it
+     * until then.
+     */
     private void gone(Checker custom, long window, boolean byItself) {
         if (!isOwned(custom.resource())) {
             results.remove(custom.resource());

@@ -23,7 +23,7 @@ final class PingProbe implements Probe {
         return answer(Echo.answers(address, Duration.ofMillis(limit.millis())));
     }
 
-    /** What follows when the echo has come, or has not. */
+    /** Returns up when the host has answered the ping, else down with the reason. */
     Answer answer(boolean echoed) {
         return echoed
                 ? UP

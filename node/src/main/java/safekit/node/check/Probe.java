@@ -2,7 +2,10 @@ package safekit.node.check;
 
 import java.io.IOException;
 
-/** A question about something outside of this module. It may hold up its thread until its limit. */
+/**
+ * Tests one thing outside of the module for a checker, such as a port, a host or an interface. A
+ * test may block its thread until its time limit.
+ */
 interface Probe {
     Answer DOWN = new Answer(false, "", "");
 
@@ -20,6 +23,6 @@ interface Probe {
         }
     }
 
-    /** Asks the question. An exception counts as a failure, and its message is the reason. */
+    /** Runs the test once. An exception counts as a failure, and its message is the reason. */
     Answer ask() throws IOException;
 }

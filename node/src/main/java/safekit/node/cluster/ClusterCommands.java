@@ -227,7 +227,7 @@ public final class ClusterCommands {
         return pack(edited(answer).xml(), answer);
     }
 
-    /** Does the same with this text in place of cluster.xml. */
+    /** Checks this text in place of cluster.xml, and packs it as {@link #pack(Answer)} does. */
     public synchronized Content pack(String xml, Answer answer) throws IOException, CommandFailed {
         byte[] key = files.readKey();
         ClusterFiles.Applied applied = files.readApplied();

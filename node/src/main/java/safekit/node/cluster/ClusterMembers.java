@@ -59,8 +59,8 @@ public final class ClusterMembers implements AutoCloseable {
     }
 
     /**
-     * Joins this cluster in place of the last one; null only leaves that. The names of its nodes
-     * are looked up anew.
+     * Leaves the present cluster and joins this one; with null it only leaves. The names of the
+     * nodes are looked up anew.
      */
     public synchronized void apply(@Nullable Cluster next) throws IOException {
         ClusterLink fresh = next == null ? null : new ClusterLink(next, numbers.next(), here);
@@ -83,7 +83,10 @@ public final class ClusterMembers implements AutoCloseable {
         tellBehind();
     }
 
-    /** Asks again which modules are behind, and tells the other nodes. */
+    /**
+     * Finds out anew which running modules cannot be in this cluster yet, and tells the other
+     * nodes.
+     */
     public synchronized void tellBehind() {
         if (own != null && link != null) {
             MemberTable now = own.behind(here.behind(link.id()));
@@ -133,7 +136,7 @@ public final class ClusterMembers implements AutoCloseable {
         return link == null ? List.of() : link.others();
     }
 
-    /** The nodes without such a table, each with the reason as far as it is known. */
+    /** The nodes that are not among {@link #others}, each with the reason as far as it is known. */
     public synchronized Map<String, String> silent() {
         return link == null ? Map.of() : link.silent();
     }

@@ -32,7 +32,10 @@ final class TableExchange {
 
         void one(int node, Part part);
 
-        /** The number of this node's present life in the membership. */
+        /**
+         * The number by which the other members know this node's pulses; they use it to refuse
+         * replayed parts.
+         */
         long life();
     }
 
@@ -87,7 +90,8 @@ final class TableExchange {
     }
 
     /**
-     * Called when time has passed or other nodes live.
+     * Forgets the tables of dead nodes, and sends this node's table when that is due. Called when
+     * time has passed or the set of living nodes has changed.
      *
      * @param pulse the interval of the membership's pulses
      */

@@ -40,9 +40,12 @@ public final class ClusterVerbs {
     private final KnownNodes nodes;
     private final AtomicReference<@Nullable Reservation> reserved = new AtomicReference<>();
 
-    /** Who gives all nodes another cluster.xml. */
+    /** Reserves this node for the administrator who is giving all nodes another cluster.xml. */
     private record Reservation(String delivery, String author, long since) {
-        /** A node that died meanwhile does not hold up others for ever. */
+        /**
+         * Whether the reservation still holds. It expires, so that a node that died meanwhile does
+         * not hold up others for ever.
+         */
         boolean isValid() {
             return System.nanoTime() - since < TimeUnit.MINUTES.toNanos(2);
         }

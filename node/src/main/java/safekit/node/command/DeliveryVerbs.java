@@ -71,7 +71,8 @@ public final class DeliveryVerbs {
         boolean isOff(String node);
 
         /**
-         * The greatest number of an edition of this module that they tell; 0 when there is none.
+         * The greatest edition number of this module that the other nodes tell; 0 when there is
+         * none.
          */
         long edition(String module);
     }
@@ -82,13 +83,19 @@ public final class DeliveryVerbs {
         private final String author;
         private final String giver;
 
-        /** Whether this node gets what it missed. That ends soon, so others wait for it. */
+        /**
+         * Whether this node is fetching a configuration that it missed. That ends soon, so others
+         * wait for it.
+         */
         private final boolean missed;
 
-        /** Whether a version gives it that neither names itself nor numbers editions. */
+        /**
+         * Whether the giving node runs an older version, which neither names itself nor numbers
+         * editions.
+         */
         private final boolean older;
 
-        /** The id that the module has on the node that gives it. */
+        /** The id that the module has on the node that gives the configuration. */
         private volatile int moduleId = 1;
 
         private volatile long heardAt = System.nanoTime();
@@ -241,7 +248,10 @@ public final class DeliveryVerbs {
         }
     }
 
-    /** The administrator of this node has changed the active configuration for himself. */
+    /**
+     * Notes that this node's administrator has changed the active configuration here only, unless
+     * the command is part of a delivery.
+     */
     private void decided(Invocation call) throws IOException, CommandFailed {
         if (!call.has("delivery")) {
             editions.decidedHere(call.module(), elsewhere.edition(call.module()));
@@ -302,7 +312,10 @@ public final class DeliveryVerbs {
         editions.fill(call.module(), call.request().environment());
     }
 
-    /** Tries the package that has come; without one, what administrators edit on this node. */
+    /**
+     * Checks the configuration in the package that has come; without a package, the one that
+     * administrators edit on this node.
+     */
     private synchronized void check(Invocation call, Answer answer)
             throws IOException, CommandFailed {
         Running mine = mine(call);
@@ -433,7 +446,7 @@ public final class DeliveryVerbs {
         }
     }
 
-    /** What this node sends to others. */
+    /** Packs the module's edited configuration, to be sent to other nodes. */
     public Delivery.Content pack(String name) throws IOException, CommandFailed {
         return Delivery.Content.of(home, modules, modules.required(name));
     }

@@ -59,7 +59,7 @@ public final class InitVerbs {
         }
     }
 
-    /** Wants an address in a network of this machine that nobody has. */
+    /** Fails unless the address is free and lies in a network of this machine. */
     private static void checkAddress(String text) throws IOException, CommandFailed {
         IpAddress address = IpAddress.parse(text);
         if (address == null) {

@@ -125,11 +125,11 @@ public final class InstallVerbs {
         /** Refuses a command when somebody else works on its module. */
         void check(Invocation call) throws IOException, CommandFailed;
 
-        /** The command has given the module another active configuration, or none. */
+        /** Called when the command has given the module another active configuration, or none. */
         void changed(Invocation call) throws IOException, CommandFailed;
     }
 
-    /** From now on this decides whether a module may be changed. */
+    /** Sets who decides from now on whether a module may be changed. */
     void reserve(Reservation by) {
         reservation = by;
     }

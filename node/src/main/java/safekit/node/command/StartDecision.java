@@ -115,8 +115,9 @@ final class StartDecision {
     }
 
     /**
-     * Looks at a module without a process. Fails when it never began. Returns false when its
-     * process died without a word, because safeadmin starts the next one at once.
+     * Whether a module that was started and has no process now has ended. Fails when it never
+     * began. Returns false when its process died without a word, because safeadmin starts the next
+     * one at once.
      */
     private boolean hasEnded(String module, long mark, Answer answer) throws CommandFailed {
         boolean restarts = supervisor.running().contains(module);

@@ -49,7 +49,7 @@ public final class FileTree {
         copy(files(from), from, to);
     }
 
-    /** Does the same with only these files of the directory. */
+    /** Copies only these files of the directory, as {@link #copy(Path, Path)} copies all. */
     public static void copy(List<Path> files, Path from, Path to) throws IOException {
         Files.createDirectories(to);
         for (Path file : files) {

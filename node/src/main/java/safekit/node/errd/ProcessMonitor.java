@@ -24,7 +24,10 @@ import safekit.linux.regex.BadExpression;
  * same thread.
  */
 public final class ProcessMonitor implements AutoCloseable {
-    /** Replaced when the configuration changes; the threads that count read it too. */
+    /**
+     * The monitored processes and services. The list is replaced when the configuration changes;
+     * the threads that count read it too.
+     */
     private volatile List<Entry> entries;
 
     private final Results results;
@@ -69,8 +72,8 @@ public final class ProcessMonitor implements AutoCloseable {
         }
 
         /**
-         * Called by the thread that counts. Returns 0 after the element was removed from the
-         * configuration.
+         * Counts the processes of this element in the table, on the thread that counts. Returns 0
+         * after the element was removed from the configuration.
          */
         synchronized int count(ProcessTable table) {
             return closed ? 0 : filter.in(table).size();

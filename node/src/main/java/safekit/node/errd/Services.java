@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+/** Asks systemctl whether the services that {@code <errd>} monitors run. */
 final class Services {
     private static final long PATIENCE_SECONDS = 10;
 

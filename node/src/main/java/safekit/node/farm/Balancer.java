@@ -17,9 +17,9 @@ import safekit.core.message.Message;
 import safekit.linux.net.Interfaces;
 
 /**
- * Carries out on this node which member of a farm answers which clients. One thread sets the
- * addresses and the rules in the kernel. Any other thread may call the methods. Those that throw
- * wait for their result.
+ * Sets the virtual addresses and the kernel's rules of a farm on this node, so that each client is
+ * answered by the member that the farm has agreed on. One thread does that work. Any other thread
+ * may call the methods. Those that throw wait for their result.
  */
 final class Balancer implements FarmLink.Listener {
     private static final long LOOK_MILLIS = 250;
@@ -75,7 +75,10 @@ final class Balancer implements FarmLink.Listener {
         kept = new KeptConnections(addresses, networks, groups, setup.self());
     }
 
-    /** Begins to look after the kernel. Call it before the link starts. */
+    /**
+     * Begins to check and repair the rules and addresses in the kernel. Call it before the link
+     * starts.
+     */
     void start(FarmLink toOthers) {
         link = toOthers;
         thread.run(() -> tellOthers(Interfaces.read()));

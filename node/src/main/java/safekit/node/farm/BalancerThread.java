@@ -63,8 +63,8 @@ final class BalancerThread {
     }
 
     /**
-     * Tells when the condition holds. When that cannot be found out now, it is tried again, because
-     * a module waits for the answer. Nothing is told after {@link #close}.
+     * Runs {@code whenDone} as soon as the condition holds. When that cannot be found out now, it
+     * is tried again, because a module waits for the answer. Nothing is told after {@link #close}.
      *
      * @param end tells it at this time of {@link System#nanoTime} in any case
      */

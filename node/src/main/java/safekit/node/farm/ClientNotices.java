@@ -21,7 +21,7 @@ final class ClientNotices {
     /** At these times each node tells the clients that belong to it. */
     private static final List<Long> OWN_MILLIS = List.of(600L, 1600L);
 
-    /** The last such time after a change. */
+    /** How long after a change the clients are told for the last time by {@link #OWN_MILLIS}. */
     static final long TOLD_MILLIS = OWN_MILLIS.getLast();
 
     private final FarmSetup setup;
@@ -86,7 +86,10 @@ final class ClientNotices {
         }
     }
 
-    /** Tells the clients. When that fails, it is as if the packet was lost. */
+    /**
+     * Announces the virtual addresses to everybody, or to this node's own clients. When that fails,
+     * it is as if the packet was lost.
+     */
     private void tell(long of, List<SharedNetwork> to, boolean everybody) {
         if (moving || of != members) {
             return;

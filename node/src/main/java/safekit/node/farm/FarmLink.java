@@ -27,7 +27,10 @@ import safekit.node.member.LanRoutes;
  */
 final class FarmLink implements Conversation.Listener {
 
-    /** Is told by the thread of the conversation. Its methods must return at once. */
+    /**
+     * Receives what the link learns of the other members, on the thread of the conversation. Its
+     * methods must return at once.
+     */
     interface Listener {
         /**
          * The members agreed on this view. The listener puts it into effect and then calls {@link
@@ -40,17 +43,17 @@ final class FarmLink implements Conversation.Listener {
         /** A node has other interfaces than before on the networks of the virtual addresses. */
         void heard(int node, List<Neighbour> interfaces);
 
-        /** This node was silent for too long on all networks. */
+        /** The node with this number was silent for too long on all networks. */
         void lostNode(int node);
 
         /** A node was silent for too long on one network, where it has this address. */
         void lostPeer(String address);
 
-        /** Messages of this node arrive and are refused. This is told once for each reason. */
+        /** Messages of the named node arrive and are refused. This is told once for each reason. */
         void notUnderstood(String node, Refusal refusal);
     }
 
-    /** Turns in each pulse. */
+    /** How often the conversation calls {@link #turn} in each pulse of the membership. */
     private static final int TURNS = 2;
 
     private final FarmSetup setup;

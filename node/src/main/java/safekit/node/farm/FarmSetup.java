@@ -45,7 +45,7 @@ public record FarmSetup(
     }
 
     /**
-     * The module process that speaks.
+     * Identifies this module process to the other members of the farm.
      *
      * @param cluster id of the cluster, {@link Header#clusterOf} its signature
      */

@@ -32,7 +32,10 @@ public final class FarmTraffic {
      */
     public static final long GRACE_MILLIS = 1_000;
 
-    /** Is told by threads of the traffic. Its methods must return at once. */
+    /**
+     * Receives log lines and resources from the threads that handle the traffic. Its methods must
+     * return at once.
+     */
     public interface Listener {
         /** Takes a line for the log of the module. */
         void log(LogLine line);

@@ -30,12 +30,12 @@ final class KeptConnections {
         plans = networks.stream().map(SharedNetwork::anywhere).toList();
     }
 
-    /** All of them, each once. */
+    /** The kept connections of all nodes, each once. */
     List<Kept> all() {
         return all;
     }
 
-    /** Those that stay with this node. */
+    /** The connections that stay with this node. */
     List<Kept> own() {
         return all.stream().filter(each -> each.node() == self).toList();
     }

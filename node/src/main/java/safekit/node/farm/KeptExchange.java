@@ -62,7 +62,7 @@ final class KeptExchange {
     }
 
     /**
-     * Begins to ask, for this view.
+     * Begins to ask the other nodes which connections they keep in this view.
      *
      * @param connections those that this node keeps
      * @param done receives the connections of the others when all living nodes that are heard have

@@ -79,9 +79,9 @@ final class SharedAddresses {
     }
 
     /**
-     * Called when the rules of this node are old. When other nodes answer in its place, this
-     * removes the addresses of {@code vmac_invisible}, because all nodes get their packets.
-     * Otherwise this node answers as well as it can.
+     * Keeps this node from answering clients of others while its rules are old. When other nodes
+     * answer in its place, this removes the addresses of {@code vmac_invisible}, because all nodes
+     * get their packets. Otherwise this node answers as well as it can.
      *
      * @return whether addresses were removed
      */

@@ -4,7 +4,10 @@ import safekit.core.bytes.Refusal;
 import safekit.core.mirror.Beat;
 import safekit.core.wire.ResourcesCodec;
 
-/** Is told by the receiving thread of the heartbeats. Its methods must return at once. */
+/**
+ * Receives what {@link Heartbeats} hears from the peer and finds out about the networks, on the
+ * receiving thread. Its methods must return at once.
+ */
 public interface Listener {
     /** A beat arrived on the heartbeat with this ident. */
     void heard(String ident, Beat beat);

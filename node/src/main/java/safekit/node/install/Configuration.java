@@ -27,7 +27,9 @@ import safekit.node.local.CommandFailed;
  */
 public final class Configuration {
 
-    /** Uses the configuration while it is replaced. */
+    /**
+     * A module that may be running on the active configuration while {@code config} replaces it.
+     */
     public interface User {
         /** Stands for a module that does not run. */
         User NOBODY =

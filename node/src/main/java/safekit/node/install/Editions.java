@@ -209,7 +209,7 @@ public final class Editions {
         }
     }
 
-    /** All nodes have the offered configuration: from now on it is the module's edition. */
+    /** Makes the offered configuration the module's edition, because all nodes have it. */
     public void keep(String module) throws IOException {
         Offer offer = offer(module);
         if (offer != null && offer.number() != 0) {

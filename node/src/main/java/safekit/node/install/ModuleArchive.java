@@ -67,7 +67,10 @@ final class ModuleArchive {
         }
     }
 
-    /** Java writes the field with the file's time first. */
+    /**
+     * Whether the entry's extra data ends with {@link #PRIVATE}; Java writes the field with the
+     * file's time before it.
+     */
     private static boolean isMarkedPrivate(ZipEntry entry) {
         byte[] extra = entry.getExtra();
         int from = extra == null ? -1 : extra.length - PRIVATE.length;
@@ -75,7 +78,10 @@ final class ModuleArchive {
                 && Arrays.equals(extra, from, from + PRIVATE.length, PRIVATE, 0, PRIVATE.length);
     }
 
-    /** Files of other users do not count: unpacked they belong to root, and must stay readable. */
+    /**
+     * Whether the file belongs to the directory's owner and only that user has permissions for it.
+     * Files of other users do not count: unpacked they belong to root, and must stay readable.
+     */
     private static boolean isPrivate(Path file, Path directory) throws IOException {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(file)).endsWith("------")
                 && Files.getOwner(file).equals(Files.getOwner(directory));
@@ -108,7 +114,7 @@ final class ModuleArchive {
         pack(directory, archive, "");
     }
 
-    /** Does the same, with a comment that zip programs show. */
+    /** Packs a module as {@link #pack(Path, Path)} does, with a comment that zip programs show. */
     static void pack(Path directory, Path archive, String comment) throws IOException {
         Files.createDirectories(FileTree.parent(archive));
         Path draft = archive.resolveSibling("." + archive.getFileName() + ".new");

@@ -23,7 +23,7 @@ public record UsedVariables(Map<String, String> values) {
         values = Map.copyOf(values);
     }
 
-    /** Those that the edited or the active configuration of the module names. */
+    /** Picks the variables that the edited or the active configuration of the module names. */
     static UsedVariables usedBy(ModuleHome module, Map<String, String> environment)
             throws IOException {
         var used = new TreeMap<String, String>();
@@ -39,7 +39,10 @@ public record UsedVariables(Map<String, String> values) {
         return new UsedVariables(used);
     }
 
-    /** Empty for a file that is missing or unreadable: its check says so. */
+    /**
+     * Reads a userconfig.xml. The text is empty for a file that is missing or cannot be decoded:
+     * its check says so.
+     */
     private static String text(Path file) throws IOException {
         String text =
                 Files.exists(file)

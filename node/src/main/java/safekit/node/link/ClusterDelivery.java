@@ -33,12 +33,18 @@ final class ClusterDelivery {
     private final Progress progress;
     private final String delivery;
 
-    /** Whether a node has said that it got a third cluster meanwhile. */
+    /**
+     * Whether a node has said that it got a cluster.xml meanwhile that is neither the old nor the
+     * new one.
+     */
     private boolean superseded;
 
     /** Is told how far the nodes are, so that an interruption does not leave them different. */
     interface Progress {
-        /** All these nodes have checked it, and the first one is about to apply it. */
+        /**
+         * Called when all these nodes have checked the cluster.xml, and the first one is about to
+         * apply it.
+         */
         void begins(
                 String delivery, String lock, List<String> nodes, ClusterCommands.Content content)
                 throws IOException;
@@ -46,7 +52,9 @@ final class ClusterDelivery {
         /** Nothing is left to do for this delivery. */
         void ended(String delivery) throws IOException;
 
-        /** Some nodes may have it and others not. */
+        /**
+         * Called when the delivery broke off: some nodes may have the cluster.xml and others not.
+         */
         void interrupted();
     }
 
@@ -66,7 +74,7 @@ final class ClusterDelivery {
     }
 
     /**
-     * Applies it on these nodes.
+     * Checks and applies the cluster.xml on these nodes.
      *
      * @param named the nodes by the names that they have before
      */
@@ -103,8 +111,8 @@ final class ClusterDelivery {
     }
 
     /**
-     * Gives it to those of the nodes that an interruption has left without it. Fails when that may
-     * succeed later; only says so when a node has got another cluster meanwhile.
+     * Gives the cluster.xml to those of the nodes that an interruption has left without it. Fails
+     * when that may succeed later; only says so when a node has got another cluster meanwhile.
      */
     void finish(List<String> nodes, NextSessions sessions, ClusterCommands.Content content)
             throws IOException, CommandFailed {
@@ -128,7 +136,9 @@ final class ClusterDelivery {
         }
     }
 
-    /** The nodes that get it, in the order in which they apply it. */
+    /**
+     * The sessions with the nodes that get the cluster.xml, in the order in which they apply it.
+     */
     static final class Sessions implements AutoCloseable {
         private final Map<String, NodeSession> all = new LinkedHashMap<>();
 
@@ -153,8 +163,9 @@ final class ClusterDelivery {
     }
 
     /**
-     * Fails when one of the nodes refuses it. Until it is applied, nobody else can do the same: the
-     * nodes are asked by their names in turn, so that of two administrators one comes first.
+     * Has each node check the cluster.xml, and fails when one refuses it. Until it is applied,
+     * nobody else can do the same: the nodes are asked by their names in turn, so that of two
+     * administrators one comes first.
      */
     void check(Sessions open, ClusterCommands.Content content) throws CommandFailed {
         for (Map.Entry<String, NodeSession> each : new TreeMap<>(open.all).entrySet()) {
@@ -175,7 +186,7 @@ final class ClusterDelivery {
     }
 
     /**
-     * Applies it on all nodes, which have checked it.
+     * Applies the cluster.xml on all nodes, which have checked it.
      *
      * @param advice what an administrator does when one of them fails
      */
@@ -268,7 +279,10 @@ final class ClusterDelivery {
         }
     }
 
-    /** Names the nodes that leave without knowing it, each with whether it is off. */
+    /**
+     * Warns of the nodes that leave the cluster without knowing it; the map says whether each is
+     * off.
+     */
     private void warnOf(Map<String, Boolean> absent) {
         absent.forEach(
                 (node, isOff) ->

@@ -78,8 +78,8 @@ final class ClusterJoin {
     }
 
     /**
-     * Gives the node the cluster, and the others too when it is another one than they have. This
-     * node comes last: until then it reaches the others.
+     * Gives the cluster.xml to the joining node, and to the other nodes too when it differs from
+     * theirs. This node comes last: until then it reaches the others.
      */
     private void deliver(
             String name, NewNode joins, ClusterCommands.Content content, ClusterDelivery delivery)

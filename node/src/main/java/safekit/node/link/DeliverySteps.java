@@ -14,7 +14,10 @@ import safekit.core.local.LocalMessage.Output;
 import safekit.core.local.LocalMessage.Request;
 import safekit.node.install.Delivery;
 
-/** Tells nodes the commands by which a module gets a configuration. Shows what they say. */
+/**
+ * Sends a node the {@code delivery} commands by which a module gets a configuration there, and
+ * shows the node's output.
+ */
 final class DeliverySteps {
     private static final int PIECE = 512 << 10;
     private static final int STANDARD_OUTPUT = 1;
@@ -48,7 +51,10 @@ final class DeliverySteps {
         return new Request(command.user(), command.directory(), command.environment(), words);
     }
 
-    /** Returns false when the node refuses, or its answer does not come. Its reason is shown. */
+    /**
+     * Runs one command on the node. Returns false when the node refuses, or its answer does not
+     * come. Its reason is shown.
+     */
     boolean tell(To to, String verb, Map<String, String> options) {
         return tell(to, verb, options, NodeSession.named(to.node(), shown));
     }
@@ -63,7 +69,7 @@ final class DeliverySteps {
     }
 
     /**
-     * Reserves the module there.
+     * Reserves the module on the node for this delivery.
      *
      * @param options {@code giver}, the node that gives the configuration, empty when it is the
      *     same; and {@code missed} when the node gets it for itself
@@ -88,7 +94,7 @@ final class DeliverySteps {
         return !begun ? -1 : said.matches("[0-9]{1,18}") ? Long.parseLong(said) : 0;
     }
 
-    /** Brings the package there. */
+    /** Sends the packed configuration to the node in pieces; false when that fails. */
     boolean bring(To to, Delivery.Content content) {
         try (InputStream archive = Files.newInputStream(content.archive())) {
             var options = new LinkedHashMap<String, String>(Map.of("first", "on"));
@@ -108,13 +114,15 @@ final class DeliverySteps {
         }
     }
 
-    /** Brings the former configuration back there. The command log says so. */
+    /** Makes the node go back to its former configuration. The command log says so. */
     boolean undo(To to) {
         String text = ClusterJoin.options(command).getOrDefault("text", "-E");
         return tell(to, "delivery undo", Map.of("text", text + ", taken back"));
     }
 
-    /** The options with which a node checks what it got. */
+    /**
+     * The options of {@code delivery check}, by which a node checks the configuration that it got.
+     */
     static Map<String, String> offer(
             long edition, String giver, List<String> nodes, Delivery.Content content) {
         var options = new LinkedHashMap<String, String>();

@@ -27,7 +27,10 @@ import safekit.node.local.CommandFailed;
  * is replaced, and nothing is started.
  */
 final class FirstModule {
-    /** The exit code that stands for a question: its key, its text and the usual answer. */
+    /**
+     * The exit code by which {@code init} asks a question; its output is then the question's key,
+     * its text and the usual answer.
+     */
     private static final int ASKS = 4;
 
     private static final String USUAL_TEMPLATE = "mirror.safe";
@@ -57,8 +60,9 @@ final class FirstModule {
     }
 
     /**
-     * With {@code check}, the answer to the question {@code asked} is checked, and the next one is
-     * asked. Else everything must be answered, and is done.
+     * Does one step of {@code init}. With the option {@code check}, it checks the answer to the
+     * question {@code asked} and asks the next one. Without it, all questions must be answered, and
+     * it makes the module.
      */
     int run(Request command, Answer answer) throws IOException, CommandFailed {
         Map<String, String> given = ClusterJoin.options(command);

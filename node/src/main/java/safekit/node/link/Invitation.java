@@ -27,7 +27,7 @@ final class Invitation implements Answer.Handler {
     /** How long a code is good, unless the administrator says something else. */
     static final Duration USUAL = Duration.ofMinutes(15);
 
-    /** What a node tells and takes before it has a cluster. */
+    /** The command that asks a node without a cluster for its name and addresses. */
     static final String WHO = "cluster who";
 
     private static final Set<String> ALLOWED = Set.of("cluster take");

@@ -44,7 +44,10 @@ final class LinkConnection implements MessageChannel {
     private static final int LARGEST =
             LocalCodec.HEADER_BYTES + LocalCodec.LARGEST_BODY + Sealer.TAG;
 
-    /** With these, the kernel notices within 14 seconds that a silent machine is gone. */
+    /**
+     * The idle time of TCP keepalive. With the two values below, the kernel notices within 14
+     * seconds that a silent machine is gone.
+     */
     private static final int IDLE_SECONDS = 5;
 
     private static final int PROBE_SECONDS = 3;
@@ -151,7 +154,10 @@ final class LinkConnection implements MessageChannel {
         }
     }
 
-    /** Waits for ever, but for the first sign of an answer, which comes at once. */
+    /**
+     * Waits for the next message without a limit, except after a request: the first sign of its
+     * answer must come within {@link #PATIENCE}.
+     */
     @Override
     public @Nullable LocalMessage receive() throws IOException {
         try {

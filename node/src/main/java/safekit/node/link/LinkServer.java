@@ -92,7 +92,10 @@ final class LinkServer implements AutoCloseable {
         return new Request(request.user(), request.directory(), request.environment(), words);
     }
 
-    /** A node that stood still must not act on an order that its caller has given up. */
+    /**
+     * Carries the request out unless its deadline has passed: a node that stood still must not act
+     * on an order that its caller has given up.
+     */
     private int answerInTime(Request request, long connected, Answer answer) throws IOException {
         long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - connected);
         var words = new ArrayList<String>();
@@ -132,7 +135,7 @@ final class LinkServer implements AutoCloseable {
         }
     }
 
-    /** The port on which it listens; -1 before it does. */
+    /** The port on which this server listens; -1 before it does. */
     int port() {
         return listener.socket().getLocalPort();
     }

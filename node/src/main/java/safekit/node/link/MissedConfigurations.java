@@ -49,16 +49,22 @@ public final class MissedConfigurations {
     private static final System.Logger LOG = System.getLogger(MissedConfigurations.class.getName());
     private static final String USER = "root";
 
-    /** Where the nodes of a cluster speak seldom, a start does not wait until all were heard. */
+    /**
+     * How long a start waits to hear the other nodes. Where they speak seldom, it does not wait
+     * until all were heard.
+     */
     private static final long TO_HEAR_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** So long a start waits for a configuration that is being given out. */
     private static final long TO_END_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** After that, a start waits so long at most. */
+    /** How long a start then waits at most for this node to fetch what it missed. */
     private static final long BEFORE_START_SECONDS = 30;
 
-    /** Another node may be there and yet not answer, for example because its disk hangs. */
+    /**
+     * How long a session with another node may last. That node may be there and yet not answer, for
+     * example because its disk hangs.
+     */
     private static final long TO_ANSWER_SECONDS = 60;
 
     private static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -188,7 +194,10 @@ public final class MissedConfigurations {
         }
     }
 
-    /** Returns whether nothing is left to do, as far as that is known. */
+    /**
+     * Takes the next step to bring one module's configuration up to date. Returns whether nothing
+     * is left to do, as far as that is known.
+     */
     private boolean one(String module) {
         Long refused = refusedAt.get(module);
         if (refused != null && System.nanoTime() - refused < PAUSE_NANOS) {
@@ -266,7 +275,10 @@ public final class MissedConfigurations {
         return session;
     }
 
-    /** Asks the node that gave it for its edition; -1 while it still works on that. */
+    /**
+     * Asks the node that gave the configuration which edition it has; -1 while its delivery goes
+     * on.
+     */
     private static long outcome(String module, String giver, NodeSession.Opener sessions)
             throws IOException, CommandFailed {
         var said = new Said();

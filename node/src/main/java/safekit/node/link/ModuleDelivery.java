@@ -25,7 +25,10 @@ import safekit.node.local.CommandFailed;
  * them, or to none. A node that is off gets it when it returns ({@link MissedConfigurations}).
  */
 public final class ModuleDelivery {
-    /** A node that has just lost its power still counts as there for some seconds. */
+    /**
+     * How long a silent node is tried again: one that has just lost its power still counts as there
+     * for some seconds.
+     */
     private static final long DOUBT_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     private static final long AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -49,7 +52,10 @@ public final class ModuleDelivery {
         this.off = off;
     }
 
-    /** Returns 0 when all nodes have the configuration, else fails, and then no node has it. */
+    /**
+     * Gives the module's configuration to these nodes. Returns 0 when all that are not off have it,
+     * else fails, and then no node keeps it.
+     */
     int run(List<String> nodes, Request command, Answer answer) throws IOException, CommandFailed {
         String module = value(command, "module=");
         Delivery.Content content = contents.of(module);
@@ -132,7 +138,7 @@ public final class ModuleDelivery {
             return reached;
         }
 
-        /** Returns null for a node that is off. */
+        /** Opens a session with the node; null when the node is off. */
         private @Nullable NodeSession session(String node, Answer answer) throws CommandFailed {
             long begin = System.nanoTime();
             while (true) {

@@ -10,12 +10,16 @@ import safekit.node.home.Home;
 import safekit.node.install.Modules;
 import safekit.node.setup.KeptPair;
 
-/** Says how a node that has come into the cluster gets the modules that it is to have. */
+/**
+ * Writes the commands that an administrator types after {@code cluster join}, so that the new node
+ * gets its modules and starts them.
+ */
 final class ModulesFor {
     private ModulesFor() {}
 
     /**
-     * The commands, one a line: for the mirrors whose second node it is, and for all farms.
+     * The commands for this node, one a line: for the mirrors whose second node it is, and for all
+     * farms.
      *
      * @param now the cluster before; null when there was none
      */

@@ -13,17 +13,22 @@ import safekit.node.local.Answer;
 import safekit.node.local.CommandFailed;
 import safekit.node.local.MessageChannel;
 
-/** Has commands carried out by one node of the cluster, this one or another. */
+/**
+ * Runs commands on one node of the cluster, this one or another, so that callers treat both alike.
+ */
 interface NodeSession extends AutoCloseable {
-    /** Passes the output to {@code sink} as it comes, and returns the exit code. */
+    /**
+     * Runs the request on the node, passes its output to {@code sink} as it comes, and returns the
+     * exit code.
+     */
     int ask(Request request, Consumer<Output> sink) throws IOException;
 
-    /** Ends it. The node learns that nobody waits for an answer any more. */
+    /** Ends the session. The node learns that nobody waits for an answer any more. */
     @Override
     void close() throws IOException;
 
     /**
-     * Commands on this node.
+     * Opens a session that runs commands on this node.
      *
      * @param handler runs them
      */
@@ -78,13 +83,16 @@ interface NodeSession extends AutoCloseable {
             return user + "@" + cluster.ownNode();
         }
 
-        /** Fails with a sentence that names the node when it does not answer. */
+        /**
+         * Opens a session with the node. Fails with a sentence that names the node when it does not
+         * answer.
+         */
         NodeSession open(String node) throws CommandFailed {
             return isHere(node) ? here(here, user) : new There(others.connect(node), this);
         }
     }
 
-    /** Commands on this node. */
+    /** Runs commands on this node, by calling its handler. */
     final class Here implements NodeSession {
         private final Answer.Handler handler;
         private final String user;
@@ -132,7 +140,7 @@ interface NodeSession extends AutoCloseable {
         }
     }
 
-    /** Commands on another node. */
+    /** Runs commands on another node, over a connection to its safeadmin. */
     record There(MessageChannel connection, Opener opener) implements NodeSession {
         @Override
         public int ask(Request request, Consumer<Output> sink) throws IOException {

@@ -30,7 +30,10 @@ final class OtherNodes {
     private final ClusterKey key;
     private final @Nullable ClusterKey formerKey;
 
-    /** Fails when the cluster has no key: then nobody could know who gives an order. */
+    /**
+     * Prepares to reach the nodes with the cluster's key. Fails when the cluster has no key: then
+     * nobody could know who gives an order.
+     */
     OtherNodes(Home home, Cluster cluster) throws CommandFailed {
         this.home = home;
         byte[] bytes = cluster.key().bytes();
@@ -87,7 +90,10 @@ final class OtherNodes {
                                 home.bin().resolve("firewallcfg")));
     }
 
-    /** Tries the key before, too: a node that was off when it changed still has that one. */
+    /**
+     * Connects with the cluster's key, or else with the former one: a node that was off when the
+     * key changed still has that.
+     */
     private MessageChannel open(InetSocketAddress address) throws IOException, Refused {
         try {
             return LinkConnection.to(address, key, TO_CONNECT);

@@ -41,7 +41,7 @@ final class UnfinishedCluster implements ClusterDelivery.Progress, AutoCloseable
     private String told = "";
 
     /**
-     * What the file says.
+     * An unfinished change of the cluster, as it is noted on the disk.
      *
      * @param before the signature of the cluster that is replaced
      * @param lock the word behind {@code -G}, or nothing
@@ -132,7 +132,10 @@ final class UnfinishedCluster implements ClusterDelivery.Progress, AutoCloseable
         }
     }
 
-    /** Returns 0 when nothing is left to do. What an administrator has applied since then stays. */
+    /**
+     * Tries to finish the change, and returns 0 when nothing is left to do. What an administrator
+     * has applied since then stays.
+     */
     private int finish(Change change, Answer answer) throws IOException {
         if (clusters.waiting() != null) {
             return 1;
@@ -155,13 +158,16 @@ final class UnfinishedCluster implements ClusterDelivery.Progress, AutoCloseable
         return 0;
     }
 
-    /** Null when a later change has taken the place of this one. */
+    /** Reads the cluster that this change applies; null when a later change has taken its place. */
     private synchronized ClusterCommands.@Nullable Content content(Change change)
             throws IOException, CommandFailed {
         return change.equals(read()) ? ClusterCommands.unpack(zip) : null;
     }
 
-    /** It lacks {@code --stop-modules}: that word was meant for the modules of that moment. */
+    /**
+     * Makes the {@code -G} command that goes on with the change. It lacks {@code --stop-modules}:
+     * that word was meant for the modules of that moment.
+     */
     private static Request command(Change change, ClusterCommands.Content content) {
         var words = new ArrayList<>(List.of("-G", "text=-G, which was interrupted"));
         words.add("before=" + change.before());

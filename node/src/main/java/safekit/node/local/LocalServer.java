@@ -109,7 +109,10 @@ public final class LocalServer implements AutoCloseable {
         }
     }
 
-    /** Turns the caller away when the system has no thread left, so that later ones are served. */
+    /**
+     * Serves the caller on a new thread. Turns it away when the system has no thread left, so that
+     * later ones are served.
+     */
     private void begin(SocketChannel channel) throws IOException {
         try {
             Thread.ofPlatform()

@@ -32,7 +32,10 @@ public final class AddressSearch {
         thread = Thread.ofPlatform().name(name).daemon().unstarted(this::search);
     }
 
-    /** Begins to look. The search ends when all members are known. */
+    /**
+     * Begins to look for the members that are not known yet. The search ends when all members are
+     * known.
+     */
     public void start() {
         thread.start();
     }

@@ -41,10 +41,10 @@ public final class Conversation {
     private static final int MOST_AT_ONCE = 256;
 
     /**
-     * Each start of a node gets numbers of its own for its lives in the membership. Incarnations
-     * are 2^16 apart, so the numbers of two starts are 2^26 apart. A later start has greater
-     * numbers than all before, even when the clock was set back. So nobody can take part with
-     * recorded messages of an earlier start.
+     * By so many bits the incarnation is shifted, so that each start of a node gets numbers of its
+     * own for its lives in the membership. Incarnations are 2^16 apart, so the numbers of two
+     * starts are 2^26 apart. A later start has greater numbers than all before, even when the clock
+     * was set back. So nobody can take part with recorded messages of an earlier start.
      */
     private static final int LIVES = 10;
 
@@ -67,7 +67,10 @@ public final class Conversation {
         }
     }
 
-    /** Is told by the thread of the conversation. Its methods must return at once. */
+    /**
+     * Receives the views and messages of the members, on the thread of the conversation. Its
+     * methods must return at once.
+     */
     public interface Listener {
         /**
          * The members agreed on this view. The listener puts it into effect and then calls {@link
@@ -78,21 +81,21 @@ public final class Conversation {
         void install(View view, long alive);
 
         /**
-         * A pulse of this node arrived; {@code interfaces} are its interfaces on the networks of
-         * virtual addresses.
+         * A pulse arrived from the node with this number; {@code interfaces} are its interfaces on
+         * the networks of virtual addresses.
          */
         void heard(int node, List<Neighbour> interfaces);
 
         /**
-         * A message of the other kind arrived. When the listener throws {@link Refused}, the
-         * message is counted as refused.
+         * A message arrived of the kind that the members exchange beside their pulses. When the
+         * listener throws {@link Refused}, the message is counted as refused.
          */
         void heard(Envelope message) throws Refused;
 
         /** Called about twice in each pulse. */
         void turn(long alive);
 
-        /** This node was silent for too long on all networks. */
+        /** The node with this number was silent for too long on all networks. */
         default void lostNode(int node) {}
 
         /** A node was silent for too long on one network, where it has this address. */

@@ -21,7 +21,7 @@ final class ClusterMove {
     private @Nullable Next next;
     private boolean reading;
 
-    /** Grows with each new configuration of the module. What was read before is then too old. */
+    /** Counts the new configurations of the module; each makes what was read before too old. */
     private int renewed;
 
     private String obstacle = "";
@@ -36,7 +36,7 @@ final class ClusterMove {
          */
         Next read() throws IOException;
 
-        /** The names of its other nodes that this node hears now. */
+        /** The names of the module's other nodes that this node hears now. */
         Collection<String> living();
     }
 

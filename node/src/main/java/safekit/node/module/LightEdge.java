@@ -144,7 +144,7 @@ final class LightEdge
         }
     }
 
-    /** Carries out a step of a transition, on the thread for these. */
+    /** Carries out a step of a transition, on the thread of the {@link TaskRunner}. */
     private boolean carryOut(Work work) throws IOException {
         switch (work) {
             case Work.Script(var call) -> {

@@ -45,8 +45,8 @@ final class LightProcess implements ModuleProcess {
     @FunctionalInterface
     interface Farm {
         /**
-         * Fails with the reason when the module has no part in the cluster. Looking up names may
-         * take seconds.
+         * Returns the farm's setup in the applied cluster. Fails with the reason when the module
+         * has no part in the cluster. Looking up names may take seconds.
          *
          * @param run 0 for the first call in this process, then 1, and so on
          */
@@ -185,7 +185,8 @@ final class LightProcess implements ModuleProcess {
     }
 
     /**
-     * A farm's traffic depends on the cluster. A light module only learns that the cluster changed.
+     * Moves a farm's traffic to another cluster. A light module only learns that the cluster
+     * changed.
      */
     private final class InCluster implements ClusterMove.Module {
         /** The cluster in which a farm is; null for a light module. */

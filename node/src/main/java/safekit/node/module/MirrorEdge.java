@@ -45,7 +45,7 @@ import safekit.node.store.TupleFile;
  * use it.
  */
 final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Orders.Automaton {
-    /** What only mirrors have, and what the decisions act on. */
+    /** The parts that only mirrors have, on which the automaton's decisions act. */
     record Means(TupleFile tuple, Replication replication, Addresses addresses, SyncWatch sync) {}
 
     private final ModuleParts parts;
@@ -213,7 +213,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
         }
     }
 
-    /** Carries out a step of a transition, on the thread for these. */
+    /** Carries out a step of a transition, on the thread of the {@link TaskRunner}. */
     private boolean carryOut(Task step) throws IOException {
         switch (step) {
             case Task.Script(var call) -> {

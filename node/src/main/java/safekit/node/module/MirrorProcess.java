@@ -43,7 +43,8 @@ final class MirrorProcess implements ModuleProcess {
     @FunctionalInterface
     interface DataPlane {
         /**
-         * Fails with the reason when a directory or the replication network cannot be used.
+         * Opens the replication. Fails with the reason when a directory or the replication network
+         * cannot be used.
          *
          * @param tuple gives the tuple that is on this node's disk
          */

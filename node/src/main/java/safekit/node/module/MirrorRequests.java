@@ -61,8 +61,8 @@ final class MirrorRequests {
     }
 
     /**
-     * Takes how the next reintegration copies. The words are its kind, the name of the backup, and
-     * 1 when the backup is checked.
+     * Passes on an administrator's choice of how the next reintegration copies. The words are its
+     * kind, the name of the backup, and 1 when the backup is checked.
      */
     private void policy(List<String> words, Consumer<Answer> answer) {
         edge.policy(

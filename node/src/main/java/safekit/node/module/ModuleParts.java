@@ -90,7 +90,10 @@ final class ModuleParts {
         tasks = new TaskRunner(scripts, done, this::updateEnded);
     }
 
-    /** Called before the thread that decides starts. */
+    /**
+     * Prunes old userlogs, sets the first resources and shows the start order to the loop counter.
+     * Called before the thread that decides starts.
+     */
     void start(ModuleProcess.Start start) throws IOException {
         scripts.pruneUserlogs();
         for (String name : List.of(UserSetting.CHECKER, UserSetting.ERRD)) {

@@ -31,7 +31,7 @@ final class Orders {
         /** Whether the module is Ready. */
         boolean ready();
 
-        /** Whether it would carry this order out. */
+        /** Whether the automaton would carry this order out. */
         boolean accepts(Order order);
 
         /**

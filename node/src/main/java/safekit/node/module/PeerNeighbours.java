@@ -24,8 +24,9 @@ final class PeerNeighbours {
     private PeerNeighbours() {}
 
     /**
-     * The hardware addresses. Those that cannot be read are left out, because that must not fail a
-     * takeover. No name server is asked, because it may have died with the peer.
+     * Finds the hardware addresses of the peer. Those that cannot be read are left out, because
+     * that must not fail a takeover. No name server is asked, because it may have died with the
+     * peer.
      */
     static List<MacAddress> of(ModuleSetup setup) {
         var found = new ArrayList<MacAddress>(PeerHardware.kept(setup.home()));

@@ -21,9 +21,10 @@ import safekit.node.report.ResourceBoard;
 import safekit.node.store.KeptValues;
 
 /**
- * Decides about time in the synchronization of data. For {@code syncdelta} it knows when both nodes
- * last had the same data; that date survives restarts. For {@code syncat} it knows when the next
- * scheduled synchronization begins, and needs no cron. Only the thread of the loop may use it.
+ * Keeps the times that {@code syncdelta} and {@code syncat} of a mirror depend on. For {@code
+ * syncdelta} it knows when both nodes last had the same data; that date survives restarts. For
+ * {@code syncat} it knows when the next scheduled synchronization begins, and needs no cron. Only
+ * the thread of the loop may use it.
  */
 final class SyncWatch {
     private static final String SYNCED = "rfs.synced";
@@ -58,7 +59,7 @@ final class SyncWatch {
         keptSync = lastSync;
     }
 
-    /** Reads the stored date. */
+    /** Makes the watch, with the date of the last synchronization that the file holds. */
     static SyncWatch open(@Nullable Rfs rfs, Path file, ResourceBoard board, Journal journal)
             throws IOException {
         return new SyncWatch(rfs, KeptValues.open(file), board, journal);
@@ -77,7 +78,8 @@ final class SyncWatch {
     }
 
     /**
-     * Called in each turn.
+     * With {@code syncdelta}, sets {@code rfs.synced} by whether the data is consistent and recent
+     * enough. Called in each turn.
      *
      * @param nowMillis milliseconds since 1970
      */
@@ -104,8 +106,8 @@ final class SyncWatch {
     }
 
     /**
-     * Stores the date. When the disk is full, the module goes on; after a restart the date is then
-     * older, and the data counts as older than it is.
+     * Stores the date of the last synchronization. When the disk is full, the module goes on; after
+     * a restart the date is then older, and the data counts as older than it is.
      */
     private void keep() {
         keptSync = lastSync; // Before the attempt, so that not every turn tries again.

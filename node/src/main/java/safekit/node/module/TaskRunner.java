@@ -28,7 +28,7 @@ final class TaskRunner {
     /** How many scripts ran between transitions. Guarded by this. */
     private long scriptsBetween;
 
-    /** Whether such a script runs now. Guarded by this. */
+    /** Whether a script runs now between transitions. Guarded by this. */
     private boolean between;
 
     /** A step of a transition. It returns false when its script failed. */

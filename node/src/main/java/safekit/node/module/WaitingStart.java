@@ -18,7 +18,7 @@ import safekit.node.setup.NotYet;
 import safekit.node.store.ResourceStore;
 
 /**
- * Waits with a module that was started and cannot begin yet. The module is WAIT NotReady, tells the
+ * Holds a module that was started and cannot begin yet. The module is WAIT NotReady, tells the
  * reason, and begins as soon as it can. Meanwhile only its answers to safeadmin work.
  */
 final class WaitingStart {
@@ -39,14 +39,14 @@ final class WaitingStart {
     /** Begins a module. */
     @FunctionalInterface
     interface Beginning {
-        /** Fails with {@link NotYet} when it can be tried again. */
+        /** Begins the module. Fails with {@link NotYet} when that can be tried again. */
         ModuleProcess begin() throws IOException;
     }
 
     /** Finds out whether the module can begin now. */
     @FunctionalInterface
     interface Check {
-        /** Fails with {@link NotYet} while it cannot. */
+        /** Fails with {@link NotYet} while the module cannot begin. */
         void pass() throws IOException;
     }
 

@@ -208,13 +208,19 @@ public final class DirectoryReplication implements Replication {
         }
     }
 
-    /** With {@code namespacepolicy="0"} the logs are not used, and everything is compared. */
+    /**
+     * Chooses what a reintegration copies. With {@code namespacepolicy="0"} the logs are not used,
+     * and everything is compared, unless the copy is by a date.
+     */
     private Meeting.Copy plan(Meeting.Copy byTheLogs) {
         boolean asked = byTheLogs == Meeting.Copy.SINCE_DATE;
         return asked || rfs.reintegration().zones() ? byTheLogs : Meeting.Copy.EVERYTHING;
     }
 
-    /** Changes need not be logged when the tuple on the disk says that the log is incomplete. */
+    /**
+     * Gives the engine the rule by which writes are answered. Changes need not be logged when the
+     * tuple on the disk says that the log is incomplete.
+     */
     private void acknowledge(ReplicationEngine to, Effect.AckRule rule) {
         if (failed && rule == Effect.AckRule.ALONE && !tuple.get().logValid()) {
             to.degraded();

@@ -98,7 +98,7 @@ public interface Replication extends AutoCloseable {
      */
     void unmount() throws IOException;
 
-    /** Ends in order. After this no event is raised. */
+    /** Ends the replication in order. After this no event is raised. */
     @Override
     void close();
 }

@@ -15,7 +15,10 @@ import safekit.node.store.ModuleLog;
 public final class Journal {
     private final ModuleLog log;
 
-    /** The last number. It begins with the time, so it is greater than those of earlier runs. */
+    /**
+     * The number of the newest cause. It begins with the time, so it is greater than those of
+     * earlier runs.
+     */
     private long causes = Dates.nowMicros();
 
     private volatile long cause;
@@ -34,14 +37,14 @@ public final class Journal {
 
     // ---- causes
 
-    /** A new cause begins: what comes now follows from nothing before. */
+    /** Begins a new cause: the next lines follow from nothing before. */
     public void begins() {
         causes++;
         cause = causes;
         known = false;
     }
 
-    /** What comes now follows from this cause; 0 = the cause is not known. */
+    /** Gives the next lines this earlier cause; 0 = it is not known, and a new one begins. */
     public void follows(long earlier) {
         if (earlier == 0) {
             begins();
@@ -51,7 +54,7 @@ public final class Journal {
         }
     }
 
-    /** What comes now follows from the cause of the transition that runs. */
+    /** Gives the next lines the cause of the transition that runs. */
     void resumes() {
         follows(transition);
     }

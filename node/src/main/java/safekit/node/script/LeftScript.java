@@ -45,7 +45,10 @@ public record LeftScript(Path file) {
         }
     }
 
-    /** Kills them and waits for their end. Fails when one does not end. */
+    /**
+     * Kills the scripts and programs that a dead process of the module left, and waits for their
+     * end. Fails when one does not end.
+     */
     public static void endAll(ModuleHome module) throws IOException {
         killAll(module);
         for (LeftScript each : all(module)) {

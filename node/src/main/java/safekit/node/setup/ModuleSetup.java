@@ -57,7 +57,7 @@ public record ModuleSetup(
         List<Route> routes) {
 
     /**
-     * Reads both configurations.
+     * Reads the module's active configuration and the applied cluster.
      *
      * @param nodeName when the cluster has no such node, as after another name, the addresses of
      *     this machine tell which node it is

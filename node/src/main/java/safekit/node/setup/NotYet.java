@@ -2,7 +2,9 @@ package safekit.node.setup;
 
 import java.io.IOException;
 
-/** A module cannot begin now. It may be able to later, without another order to start. */
+/**
+ * Thrown when a module cannot begin now, but may be able to later without another order to start.
+ */
 public final class NotYet extends IOException {
     private static final long serialVersionUID = 1;
 

@@ -1,6 +1,6 @@
 /**
- * The files of a module, and what is said in them. safeadmin and the module's process both read
- * them.
+ * Reads what a module needs before it begins: configuration, cluster, key and pair. safeadmin and
+ * the module's process both read them.
  *
  * <ul>
  *   <li>{@link safekit.node.setup.ModuleSetup}: all that a mirror needs to know before it begins.

@@ -26,7 +26,7 @@ import org.sqlite.SQLiteException;
  * Thread-safe.
  */
 final class Database implements AutoCloseable {
-    /** As many changes wait for the writing thread; more are lost. */
+    /** At most so many changes wait for the writing thread; more are lost. */
     static final int QUEUE = 10_000;
 
     private static final int BATCH = 500;

@@ -23,7 +23,7 @@ public final class ModuleLog implements AutoCloseable {
     private static final String COLUMNS = "id, date, level, origin, key, text, cause";
     private static final String NORMAL = "level IN ('C','E','U','S')";
 
-    /** As many lines about the other node's state are read for one transition. */
+    /** At most so many lines about the other node's state are read for one transition. */
     private static final int MOST_REMOTE = 50;
 
     private final Database database;

@@ -12,7 +12,9 @@ final class Retention {
 
     private Retention() {}
 
-    /** Removes such rows from a table that has the columns id and date. */
+    /**
+     * Removes the rows that are too old or too many from a table that has the columns id and date.
+     */
     static void apply(Connection connection, String table, long nowMicros) throws SQLException {
         String text =
                 "DELETE FROM %s WHERE date < ? OR id <= (SELECT max(id) FROM %s) - ?"

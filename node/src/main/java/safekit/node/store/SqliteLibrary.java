@@ -16,7 +16,8 @@ public final class SqliteLibrary {
     private SqliteLibrary() {}
 
     /**
-     * Call it before the first database is opened.
+     * Tells SQLite where to find or unpack its native code. Call it before the first database is
+     * opened.
      *
      * @param own the directory of this process; what an earlier one left there is removed
      */

@@ -145,7 +145,9 @@ public final class BootStarts {
         Files.deleteIfExists(file(module));
     }
 
-    /** The same for all modules. */
+    /**
+     * Keeps all configured modules from starting by themselves, as {@link #cancel} does for one.
+     */
     public void cancelAll() throws IOException {
         for (String name : modules.configured()) {
             try {

@@ -28,8 +28,9 @@ public final class ClusterSight {
     private final Map<String, String> conditions = new ConcurrentHashMap<>();
 
     /**
-     * Before anything is known, another node counts as living, so that no module begins to serve
-     * for lack of knowledge.
+     * Gives the words that the process of a module is told about the cluster. Before anything is
+     * known, another node counts as living, so that no module begins to serve for lack of
+     * knowledge.
      */
     private volatile Function<String, List<String>> words = _ -> List.of("up");
 
@@ -97,7 +98,7 @@ public final class ClusterSight {
         return processes.containsKey(module);
     }
 
-    /** The process of the module has ended. */
+    /** Forgets the process of the module, because it has ended. */
     void ends(String module) {
         processes.remove(module);
         conditions.remove(module);

@@ -10,6 +10,7 @@ import safekit.node.disk.FileTree;
 import safekit.node.home.ModuleHome;
 import safekit.node.setup.ActiveConfig;
 
+/** Starts the process of a module for the {@link Supervisor}. */
 @FunctionalInterface
 public interface Launcher {
     /**
@@ -19,9 +20,9 @@ public interface Launcher {
     Process launch(ModuleHome module, List<String> arguments) throws IOException;
 
     /**
-     * Starts {@code safekit.node.module.Main} with the Java, the class path and the class data
-     * archive of this process. A module without replication does little, so its code is not
-     * compiled for speed; that spares a quarter of its start.
+     * Returns a launcher that starts {@code safekit.node.module.Main} with the Java, the class path
+     * and the class data archive of this process. A module without replication does little, so its
+     * code is not compiled for speed; that spares a quarter of its start.
      */
     static Launcher java() {
         List<String> words = words();
@@ -72,7 +73,8 @@ public interface Launcher {
     }
 
     /**
-     * Starts this command with the arguments behind it. Its output goes to SAFEUSERVAR/process.out.
+     * Returns a launcher that starts this command with the arguments behind it. Its output goes to
+     * SAFEUSERVAR/process.out.
      */
     static Launcher command(List<String> command) {
         return (module, arguments) -> {

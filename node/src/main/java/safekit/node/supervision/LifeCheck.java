@@ -32,7 +32,7 @@ final class LifeCheck implements AutoCloseable {
     private volatile boolean closed;
     private volatile boolean answered;
 
-    /** The time of the last answer; before the first one, when this began. */
+    /** The time of the last answer; before the first one, the time when this check began. */
     private volatile long answeredAt = System.nanoTime();
 
     /** Looks after the process. */

@@ -22,7 +22,7 @@ public final class LifeChecks {
         return check;
     }
 
-    /** The process has ended. */
+    /** Ends the check of a module's process, because the process has ended. */
     void end(String module, LifeCheck check) {
         check.close();
         boolean _ = all.remove(module, check);

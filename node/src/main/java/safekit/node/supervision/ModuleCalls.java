@@ -53,7 +53,10 @@ public record ModuleCalls(Home home, Predicate<String> runs) {
         }
     }
 
-    /** Returns null when no process of the module runs. */
+    /**
+     * Connects to the module's process, and waits while it does not listen yet; null when no
+     * process runs.
+     */
     private @Nullable LocalConnection connect(String name) throws IOException {
         long end = System.nanoTime() + TO_BEGIN.toNanos();
         while (runs.test(name)) {

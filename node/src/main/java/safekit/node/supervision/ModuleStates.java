@@ -46,7 +46,9 @@ public final class ModuleStates {
             boolean ends,
             long startEpoch) {}
 
-    /** Asks the process. Null when none runs or it does not answer yet. */
+    /**
+     * Asks the module's process for a sign of life. Null when none runs or it does not answer yet.
+     */
     public @Nullable SignOfLife pulse(String module) throws IOException {
         StringBuilder text = new StringBuilder();
         try {
@@ -84,7 +86,7 @@ public final class ModuleStates {
         return shown(module).state();
     }
 
-    /** The same, for the public pages. */
+    /** The state of a module and the start of its application, for the public pages. */
     public ModuleSight.Shown shown(String module) throws IOException {
         SignOfLife pulse = supervisor.runs(module) ? pulse(module) : null;
         if (pulse != null) {

@@ -66,7 +66,7 @@ public final class SupervisedProcess {
      */
     private volatile long silentMillis;
 
-    /** The timeout of its heartbeats at that moment. */
+    /** The module's heartbeat timeout when the process was killed for its silence. */
     private volatile Duration timeout = Duration.ZERO;
 
     private SupervisedProcess(
@@ -129,9 +129,9 @@ public final class SupervisedProcess {
     }
 
     /**
-     * The same as {@link #noted}. When no process runs, this also takes a new incarnation. A
-     * process that was started but not written down, and takes its lock only now, then finds the
-     * newer incarnation and does not begin.
+     * Finds the process that an earlier safeadmin started, as {@link #noted} does. When no process
+     * runs, this also takes a new incarnation. A process that was started but not written down, and
+     * takes its lock only now, then finds the newer incarnation and does not begin.
      */
     static @Nullable Noted left(ModuleHome module) throws IOException {
         Noted noted = noted(module);

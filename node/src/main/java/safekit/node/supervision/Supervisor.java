@@ -123,7 +123,7 @@ public final class Supervisor implements AutoCloseable {
         return settings;
     }
 
-    /** Asks the processes of modules. */
+    /** The object that sends questions and orders to the processes of modules. */
     public ModuleCalls questions() {
         return questions;
     }

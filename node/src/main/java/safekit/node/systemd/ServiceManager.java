@@ -28,7 +28,7 @@ public final class ServiceManager {
         this.patienceMicros = patienceMicros;
     }
 
-    /** The one that started this process. */
+    /** The service manager that started this process; without one, nobody is told anything. */
     public static ServiceManager ofThisProcess() {
         return new ServiceManager(
                 System.getProperty("safekit.notify", ""), Long.getLong("safekit.watchdog", 0));

@@ -15,7 +15,10 @@ import safekit.node.cluster.ClusterMembers;
 import safekit.node.home.Home;
 import safekit.node.local.CommandFailed;
 
-/** Knows the tables in which all nodes tell their modules, and finds where they differ. */
+/**
+ * Collects from this node and from all that are heard the table of their modules, and finds where
+ * the nodes differ.
+ */
 public final class KnownNodes {
     private final ClusterCommands cluster;
     private final ClusterMembers members;
@@ -78,7 +81,7 @@ public final class KnownNodes {
         return Differences.between(tables(), modules.toString());
     }
 
-    /** The same for one module. */
+    /** What should be the same for this module on all nodes and is not. */
     public List<Difference> differences(String module) throws IOException, CommandFailed {
         return Differences.of(module, tables(), modules.toString());
     }

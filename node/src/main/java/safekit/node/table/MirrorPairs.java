@@ -43,10 +43,13 @@ public final class MirrorPairs {
     private final Runnable changed;
     private final AtomicBoolean due = new AtomicBoolean();
 
-    /** The cluster at the last look; null before the first. */
+    /** The cluster when the pairs were last worked out; null before the first time. */
     private @Nullable ClusterConfig known;
 
-    /** One look runs and one waits. More need not wait, because each sees all news so far. */
+    /**
+     * Works out the pairs in the background. One run goes on and two at most wait. More need not
+     * wait, because each sees all news so far.
+     */
     private final ThreadPoolExecutor later =
             new ThreadPoolExecutor(
                     0,
@@ -113,7 +116,10 @@ public final class MirrorPairs {
         return news;
     }
 
-    /** A node that has another name now is still the node of its pairs. */
+    /**
+     * Writes the new names of nodes into the stored pairs: a renamed node is still the node of its
+     * pairs.
+     */
     private void rename(ClusterChange change) throws IOException {
         for (String name : modules.configured()) {
             KeptPair kept = KeptPair.read(home.module(name));

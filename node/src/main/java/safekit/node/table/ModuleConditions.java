@@ -20,8 +20,9 @@ import safekit.node.supervision.Endings;
 import safekit.node.supervision.StartMark;
 
 /**
- * Knows how the configured modules of this node are, so that {@code safekit status} can show it on
- * all nodes. A running module tells it with each pulse. For a stopped one it is read from the disk.
+ * Collects the {@link Condition} (state, quality of the data, how it ended) of each configured
+ * module of this node, so that {@code safekit status} can show it on all nodes. A running module
+ * tells its condition with each sign of life. That of a stopped one is read from the disk.
  * Thread-safe.
  */
 public final class ModuleConditions {
@@ -65,7 +66,10 @@ public final class ModuleConditions {
         told.accept(words);
     }
 
-    /** The same after modules were configured. */
+    /**
+     * Reads the conditions of stopped modules anew and tells the other nodes, after modules were
+     * configured.
+     */
     public synchronized void tellAnew() {
         stopped.clear();
         tell();

@@ -47,8 +47,8 @@ public final class ModuleWarden {
     private volatile boolean stopped;
 
     /**
-     * When a heartbeat of the peer was last understood; before the first, when this began. Only for
-     * the thread.
+     * When a heartbeat of the peer was last understood; before the first, when standing in began.
+     * Only for the thread.
      */
     private long understoodAt = BootClock.nanos();
 

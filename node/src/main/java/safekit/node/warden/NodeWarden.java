@@ -189,8 +189,9 @@ public final class NodeWarden implements StandIn, Cleaner {
     }
 
     /**
-     * The same as {@link #paired}. When the disk cannot tell, the data counts as that of a pair: an
-     * error must not keep an application or an address alive.
+     * Whether the directories hold data of a pair, as {@link #paired} says. When the disk cannot
+     * tell, the data counts as that of a pair: an error must not keep an application or an address
+     * alive.
      */
     private static boolean perhapsPaired(ModuleHome its, ModuleConfig config) {
         try {

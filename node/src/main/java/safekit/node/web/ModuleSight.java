@@ -4,7 +4,10 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.DisplayState;
 
-/** What the public pages know about their node. Any thread may call it. */
+/**
+ * Tells the public pages the name of this node and the states of its modules. Any thread may call
+ * it.
+ */
 public interface ModuleSight {
     /** The name of this node in the cluster; empty without a cluster. */
     String node();

@@ -82,7 +82,7 @@ public final class PublicPages implements AutoCloseable {
         }
     }
 
-    /** The port on which it listens. */
+    /** The port on which the pages are served. */
     synchronized int port() {
         return server == null ? 0 : server.getAddress().getPort();
     }
