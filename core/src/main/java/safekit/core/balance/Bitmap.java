@@ -17,7 +17,7 @@ public final class Bitmap {
     private Bitmap() {}
 
     /**
-     * The eight words, joined by colons.
+     * Prints the owners as eight hexadecimal words, joined by colons.
      *
      * @param owners for each bucket the number of its node, counted from 1; 0 when nobody owns it
      * @param self this node's number

@@ -61,8 +61,7 @@ public final class Claims {
     }
 
     /**
-     * Applies the rule to the claims of all nodes: each connection comes out once, with the node
-     * that keeps it.
+     * Settles the claims of all nodes: each connection comes out once, with the node that keeps it.
      */
     public List<Kept> settled(Collection<Kept> claimed) {
         Map<Kept, Kept> settled = new LinkedHashMap<>();

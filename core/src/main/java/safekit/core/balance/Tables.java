@@ -40,8 +40,8 @@ public final class Tables {
     }
 
     /**
-     * The rules without owners of buckets. Until {@link Maps} are loaded, the node answers nothing
-     * and lets nothing in.
+     * Writes the text that replaces the module's tables by rules without owners of buckets. Until
+     * {@link Maps} are loaded, the node answers nothing and lets nothing in.
      */
     public static String replacing(Plan plan) {
         var tables = new Tables(plan);
@@ -185,8 +185,8 @@ public final class Tables {
     }
 
     /**
-     * Connections that stay with a node although their bucket has another owner. When a client
-     * begins anew from the same port, that no longer holds for it.
+     * Writes the rules for connections that stay with a node although their bucket has another
+     * owner. When a client begins anew from the same port, that no longer holds for it.
      */
     private void kept(String flow, String family) {
         String node = "meta mark set %s map @kept%s".formatted(flow, family);
@@ -215,10 +215,10 @@ public final class Tables {
     }
 
     /**
-     * Fragments of packets. Only the first fragment has ports, so all fragments are hashed by the
-     * client's address. Later fragments follow the first rule for their protocol. That can be
-     * another group's rule when the ports of one address are shared out differently; {@code config}
-     * warns of it.
+     * Writes the rules for fragments of packets. Only the first fragment has ports, so all
+     * fragments are hashed by the client's address. Later fragments follow the first rule for their
+     * protocol. That can be another group's rule when the ports of one address are shared out
+     * differently; {@code config} warns of it.
      */
     private void fragments(boolean six) {
         String ip = six ? "ip6" : "ip";

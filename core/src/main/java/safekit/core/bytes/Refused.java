@@ -14,7 +14,7 @@ public final class Refused extends Exception {
         refusal = new Refusal(reason, sentence);
     }
 
-    /** The explanation. */
+    /** Why the input was refused. */
     public Refusal refusal() {
         return refusal;
     }

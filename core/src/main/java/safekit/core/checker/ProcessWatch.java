@@ -12,11 +12,11 @@ import safekit.core.failover.Resources;
  * @param value init, up or down
  */
 public record ProcessWatch(int polls, String value) {
-    /** The class has just become active. */
+    /** The watch of a process whose class has just become active. */
     public static final ProcessWatch BEGUN = new ProcessWatch(0, Resources.INIT);
 
     /**
-     * The knowledge after one more count.
+     * Returns the watch after the running processes were counted once more.
      *
      * @param running how many processes run; for a service, 1 when it is active, else 0
      * @return a watch with the value {@code init} until {@code start_after} cycles are over

@@ -15,7 +15,7 @@ public record Restarts(long window, String epoch, boolean due) {
     public static final Restarts NONE = new Restarts(0, "", false);
 
     /**
-     * The other module answered that it is ready, and named its epoch.
+     * Notes the epoch that the other module named when it answered that it is ready.
      *
      * @param current the number of the application's activation, 0 while it does not run here
      */
@@ -32,7 +32,7 @@ public record Restarts(long window, String epoch, boolean due) {
         return due && ready && current == window;
     }
 
-    /** The application is being restarted: the memory begins anew. */
+    /** Forgets the other module's epoch, because the application is being restarted. */
     public Restarts acted() {
         return NONE;
     }

@@ -157,8 +157,8 @@ public final class Differences {
     }
 
     /**
-     * {@code safekit config} takes over the id that the other nodes have, so a node that serves
-     * need not be stopped for it.
+     * Advises how to give a module the same id on all nodes. {@code safekit config} takes over the
+     * id that the other nodes have, so a node that serves need not be stopped for it.
      */
     private static String idAdvice(String name, List<Group> groups) {
         boolean even = groups.get(0).nodes().size() == groups.get(1).nodes().size();
@@ -205,6 +205,8 @@ public final class Differences {
     }
 
     /**
+     * Adds a difference that names the nodes outside the first group as those that must change.
+     *
      * @param advice a pattern with places for the first node that is right, the nodes that must
      *     change, the directory of the modules and the module
      */

@@ -15,10 +15,12 @@ public enum DurationUnit {
     MILLISECOND("ms", 1_000L),
     MICROSECOND("us", 1L);
 
-    /** So many digits always fit into a long. */
+    /** The most digits that a duration may have; so many always fit into a long. */
     private static final int MOST_DIGITS = 18;
 
-    /** A hundred years of 365 days, so that every duration in nanoseconds fits into a long. */
+    /**
+     * The longest duration: a hundred years of 365 days, so that its nanoseconds fit into a long.
+     */
     private static final long LARGEST_MICROS = 36_500 * 86_400_000_000L;
 
     private final String symbol;
@@ -34,7 +36,7 @@ public enum DurationUnit {
         return symbol;
     }
 
-    /** So many of this unit, at most a hundred years. */
+    /** The duration of {@code count} of this unit, which must be at most a hundred years. */
     public Duration times(long count) {
         return Duration.ofNanos(Math.multiplyExact(count, micros * 1000));
     }

@@ -4,36 +4,36 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Gives a new configuration to several nodes: to all of them, or to none. The node that gives it is
- * the last one to apply it. That is the moment of decision: whoever was interrupted before asks
- * that node later what became of it ({@link Held}).
+ * Gives a new configuration to several nodes: to all of them, or to none. The node that gives it
+ * (the giver) is the last one to apply it. That is the moment of decision: a node that was
+ * interrupted before then asks the giver later whether the configuration counts ({@link Held}).
  */
 public final class Distribution {
     private Distribution() {}
 
-    /** What a node is told. */
+    /** What the giver tells a node to do with the new configuration. */
     public enum Step {
-        /** Lets nobody else configure the module. */
+        /** The node lets nobody else configure the module. */
         BEGIN,
-        /** Takes the files and checks them. Nothing that runs changes. */
+        /** The node receives the new files and checks them. Nothing that runs changes. */
         CHECK,
-        /** Makes them the active configuration, and keeps the former one. */
+        /** The node makes the new files its active configuration, and keeps the former one. */
         APPLY,
-        /** All nodes have it: forgets the former one. */
+        /** The node forgets the former configuration, because all nodes have the new one. */
         END,
-        /** Goes back to the former one. */
+        /** The node goes back to the former configuration. */
         UNDO
     }
 
-    /** Reaches the nodes. */
+    /** Carries the giver's steps to the nodes. */
     @FunctionalInterface
     public interface Nodes {
-        /** Returns false when the node refuses, or when its answer does not come. */
+        /** Tells a node to do a step; false when it refuses, or when its answer does not come. */
         boolean does(String node, Step step);
     }
 
     /**
-     * What became of it.
+     * Whether all nodes got the configuration, and which nodes missed the outcome.
      *
      * @param refused the node because of which no node has the configuration; empty when all do
      * @param untold the nodes that did not hear of the end. They find out when they hear this node
@@ -41,10 +41,11 @@ public final class Distribution {
     public record Result(String refused, List<String> untold) {}
 
     /**
-     * Gives it out.
+     * Leads all nodes through the steps, and has all of them undo the change if one refuses or does
+     * not answer.
      *
-     * @param to the nodes that get it
-     * @param giver the node that does this. It takes each step too, even if it does not get it
+     * @param to the nodes that get the configuration
+     * @param giver the node that does this. It takes each step too, even if it is not in {@code to}
      */
     public static Result run(List<String> to, String giver, Nodes nodes) {
         var order = new ArrayList<>(to);

@@ -3,8 +3,9 @@ package safekit.core.delivery;
 import java.util.Map;
 
 /**
- * What one node holds of a module's configurations that were given to several nodes. Each of them
- * has a number, and a later one has a greater number.
+ * Records which configuration of a module a node has, and which one it was offered, so that the
+ * node can finish or undo an interrupted {@link Distribution}, or fetch one that it missed. Each
+ * configuration that is given to several nodes has a number, and a later one has a greater number.
  *
  * @param edition the number of the last one that all nodes got; 0 when there was none
  * @param offered the number of one of which this node does not know whether all got it; 0 when
@@ -14,28 +15,29 @@ import java.util.Map;
  */
 public record Held(long edition, long offered, boolean applied, String giver) {
 
-    /** A node that knows what became of each configuration. */
+    /** The record of a node that has this edition and no undecided offer. */
     public static Held settled(long edition) {
         return new Held(edition, 0, false, "");
     }
 
-    /** What a node does now. */
+    /** What a node must do to have the same configuration as the others. */
     public sealed interface Move {
-        /** Nothing, or nothing yet. */
+        /** The node changes nothing, or nothing yet. */
         record Stay() implements Move {}
 
-        /** All nodes have the offered one: it stays. */
+        /** The node keeps the offered configuration, because all nodes have it. */
         record Keep() implements Move {}
 
-        /** Not all nodes have the offered one: the former one comes back. */
+        /** The node goes back to the former configuration, because not all have the offered one. */
         record Undo() implements Move {}
 
-        /** Gets a newer one from this node. */
+        /** The node fetches a newer configuration from the node {@code from}. */
         record Fetch(String from) implements Move {}
     }
 
     /**
-     * Decides after an interruption.
+     * Decides whether this node keeps or undoes an interrupted offer, fetches a newer
+     * configuration, or changes nothing.
      *
      * @param others the editions of the nodes that are heard, 0 for one without any
      */

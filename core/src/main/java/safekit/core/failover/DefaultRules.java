@@ -70,17 +70,17 @@ public final class DefaultRules {
     }
 
     /**
-     * A heartbeat has {@code ident="flow"}, which is for replication, but the module replicates
-     * nothing. Nothing will ever give {@code rfs.uptodate} a value, so this rule makes the module
-     * wait.
+     * The rule of a module that replicates nothing although a heartbeat has {@code ident="flow"},
+     * which is for replication. Nothing will ever give {@code rfs.uptodate} a value, so this rule
+     * makes the module wait.
      */
     public static Rule ofFlowWithoutData() {
         return component("flow_without_rfs", equal("rfs.uptodate", Resources.INIT));
     }
 
     /**
-     * With {@code syncat} a secondary waits for its schedule. The automaton knows which node this
-     * rule concerns.
+     * The rule that makes a secondary with {@code syncat} wait for its schedule. The automaton
+     * knows which node this rule concerns.
      */
     public static Rule ofSchedule() {
         var notUp =
@@ -92,8 +92,8 @@ public final class DefaultRules {
     }
 
     /**
-     * With {@code syncdelta} a node that sees nobody else may serve if its data was synchronised
-     * recently.
+     * The rule of {@code syncdelta}: a node that sees nobody else may serve if its data was
+     * synchronised recently.
      */
     public static Assignment ofDelta() {
         var isolated =

@@ -30,7 +30,7 @@ import safekit.core.base.Check;
 public final class FailoverMachine {
     private static final Verdict NOTHING = new Verdict.Nothing();
 
-    /** The strongest action first; equal ones stay in the order of the file. */
+    /** Sorts rules with the strongest action first; equal ones stay in the order of the file. */
     private static final Comparator<Rule> PRIORITY = Comparator.comparing(Rule::action);
 
     private final RuleSet rules;
@@ -39,7 +39,7 @@ public final class FailoverMachine {
 
     /** What the machine remembers between two evaluations. */
     public sealed interface State {
-        /** Before the first evaluation, which is due at once. */
+        /** The state before the first evaluation, which is due at once. */
         State INITIAL = new Calm(Long.MIN_VALUE);
 
         /**

@@ -12,7 +12,7 @@ package safekit.core.failover;
  * @param lastEpochSeconds when the last action was counted
  */
 public record LoopCounter(long initEpochSeconds, int count, long lastEpochSeconds) {
-    /** What happens instead of a counted action, or the action itself. */
+    /** Whether a counted action is executed, or what happens instead. */
     public enum Outcome {
         /** The action is executed. */
         PROCEED,
@@ -29,8 +29,8 @@ public record LoopCounter(long initEpochSeconds, int count, long lastEpochSecond
     public record Counted(LoopCounter counter, Outcome outcome) {}
 
     /**
-     * A new window: after {@code resetloop}, or after an administrator's command without {@code
-     * -i}.
+     * A counter that begins at 0 now: after {@code resetloop}, or after an administrator's command
+     * without {@code -i}.
      */
     public static LoopCounter startedAt(long nowEpochSeconds) {
         return new LoopCounter(nowEpochSeconds, 0, nowEpochSeconds);

@@ -48,7 +48,7 @@ public final class LuaRules {
             this.action = action;
         }
 
-        /** How messages name it. */
+        /** The name of such a rule in error messages. */
         @Override
         public String toString() {
             return "if_then(...)";

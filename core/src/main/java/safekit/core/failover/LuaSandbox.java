@@ -43,7 +43,7 @@ final class LuaSandbox {
     private static final int VALUES_MAX = 250;
     private static final int STRING_MAX = 10_000;
 
-    /** Roughly in bytes. */
+    /** The most memory that a Lua text may use, roughly in bytes. */
     private static final long MEMORY_MAX = 4_000_000;
 
     /**
@@ -58,7 +58,10 @@ final class LuaSandbox {
     private static final List<String> STRINGS =
             List.of("byte", "char", "format", "len", "lower", "rep", "reverse", "sub", "upper");
 
-    /** Matching a pattern can take for ever within one step. */
+    /**
+     * The forbidden functions of {@code string}: {@code dump}, and those that match a pattern,
+     * which can take for ever within one step.
+     */
     private static final List<String> PATTERNS = List.of("dump", "find", "gmatch", "gsub", "match");
 
     private static final List<String> CHANCE = List.of("random", "randomseed");

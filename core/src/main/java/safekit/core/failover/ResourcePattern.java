@@ -15,7 +15,8 @@ public record ResourcePattern(boolean remote, String resourceClass, String id) {
     public static final ResourcePattern CLUSTER = new ResourcePattern(false, "cluster", "others");
 
     /**
-     * Any class name is allowed. An id must not contain characters that have a meaning in rules.
+     * The form of a pattern, in which any class name is allowed. An id must not contain characters
+     * that have a meaning in rules.
      */
     private static final Pattern SYNTAX =
             Pattern.compile(

@@ -110,8 +110,9 @@ public final class WhatIf {
     }
 
     /**
-     * The situation for the rules. A module in WAIT NotReady counts as blocked only if a wait rule
-     * is true now; it may wait for another reason, and then a rule can only add to that.
+     * Derives the {@link Situation} from the module's state. A module in WAIT NotReady counts as
+     * blocked only if a wait rule is true now; it may wait for another reason, and then a rule can
+     * only add to that.
      */
     private Situation situation() {
         if (module.state().state() != ModuleState.WAIT) {

@@ -45,7 +45,7 @@ public final class Membership {
         }
     }
 
-    /** What can happen. */
+    /** The events from which this node decides who is a member. */
     public sealed interface Event {
         /** Time has passed. This event comes at least every half pulse. */
         record Turn(long now) implements Event {}
@@ -77,16 +77,17 @@ public final class Membership {
     private boolean news;
 
     /**
-     * For each node the latest life that this node has heard from a node which hears this node too.
+     * For each node the latest {@link NodeNews#life} that this node has heard from a node which
+     * hears this node too.
      */
     private final long[] contact;
 
-    /** When that arrived, in the process's own running time. */
+    /** For each node when its {@link #contact} arrived, in the process's own running time. */
     private final long[] contactAt;
 
     private View view = View.NONE;
 
-    /** For each node when it last used the view of that time, or was dead. */
+    /** For each node when it was last seen to use the then current view, or to be dead. */
     private final long[] currentAt;
 
     /** When the last change of the members began. */
@@ -136,7 +137,7 @@ public final class Membership {
     }
 
     /**
-     * Whether a living node has sent something recently that it sent in this life. Otherwise
+     * Whether a node is alive and this {@link NodeNews#life} is one of its recent ones. Otherwise
      * somebody may be repeating a recorded message.
      */
     public boolean recent(int node, long life) {
@@ -252,8 +253,9 @@ public final class Membership {
     }
 
     /**
-     * The highest number in use on a node that comes back with views of its own; 0 = none is above
-     * ours. This node may know of it only through others, and they do not pass those views on.
+     * The highest number of a view that a living node uses, for example one that comes back with
+     * views of its own; 0 = none is above ours. This node may know of that node only through
+     * others, and they do not pass those views on.
      */
     private long ahead(long alive) {
         long highest = 0;

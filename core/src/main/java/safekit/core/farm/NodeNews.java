@@ -67,7 +67,7 @@ public final class NodeNews {
         alive = nodes;
     }
 
-    /** Takes over what another node knows of this one, if it is newer. */
+    /** Takes over what {@code other} knows of {@code node}, if that is newer. */
     void learn(int node, NodeNews other) {
         if (other.life[node] > life[node]) {
             set(node, other.life[node], other.installed[node], has(other.open, node));

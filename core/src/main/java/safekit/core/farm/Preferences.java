@@ -20,7 +20,7 @@ public final class Preferences {
     private final long[] power;
     private final long candidates;
 
-    /** First by place, then by bucket. */
+    /** The orders made so far: the node for each place in the order, then for each bucket. */
     private final List<int[]> places = new ArrayList<>();
 
     /**
@@ -99,7 +99,10 @@ public final class Preferences {
         }
     }
 
-    /** In the first place each node gets one run of neighbouring buckets. */
+    /**
+     * Returns this node or the next one that still lacks buckets, so that in the first place of the
+     * orders each node gets one run of neighbouring buckets.
+     */
     private static int stay(int node, int[] lacking) {
         int next = node;
         while (lacking[next] == 0) {

@@ -12,7 +12,7 @@ package safekit.core.farm;
  * @param stage how far the change has come
  */
 public record View(long number, int leader, long members, long before, Stage stage) {
-    /** Before the first decision. */
+    /** The view before a leader has decided anything. */
     public static final View NONE = new View(0, 0, 0, 0, Stage.SETTLED);
 
     /**
@@ -38,7 +38,7 @@ public record View(long number, int leader, long members, long before, Stage sta
     }
 
     /**
-     * The next decision.
+     * Makes the view that follows this one when the leader decides anew.
      *
      * @param by the leader that decides
      * @param alive the living nodes

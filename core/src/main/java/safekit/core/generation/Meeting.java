@@ -161,9 +161,10 @@ public record Meeting(Relation relation, Source source, Copy copy) {
     }
 
     /**
-     * The node whose disk did not go back has what the other one lost, so its data wins. But if the
-     * node that went back serves, or has served alone since, and the other one does not serve, each
-     * may have data that the other one lacks, and an administrator decides.
+     * Chooses the source after one disk went back: the node whose disk did not has what the other
+     * one lost, so its data wins. But if the node that went back serves, or has served alone since,
+     * and the other one does not serve, each may have data that the other one lacks, and an
+     * administrator decides.
      */
     private static Source soundSource(Standpoint self, Standpoint peer, boolean selfWentBack) {
         Standpoint sound = selfWentBack ? peer : self;

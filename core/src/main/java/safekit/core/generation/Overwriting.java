@@ -18,7 +18,7 @@ public record Overwriting(Copy plan, Keep keep, long own, long other, boolean gi
     public enum Keep {
         /** The sender has had everything that is overwritten. */
         NOTHING,
-        /** What the node's own logs of changes name. */
+        /** The node saves what its own logs of changes name. */
         CHANGES,
         /** All that is overwritten, because no log says what the node had changed. */
         EVERYTHING
@@ -36,14 +36,14 @@ public record Overwriting(Copy plan, Keep keep, long own, long other, boolean gi
                 receiver.id() == 0);
     }
 
-    /** The same without saving anything. Only the simulator uses it. */
+    /** The same copy, but the receiver saves nothing. Only the simulator uses it. */
     public Overwriting withoutSaving() {
         return new Overwriting(plan, Keep.NOTHING, own, other, givenUp);
     }
 
     /**
-     * The same when a directory was added since the nodes were a pair: no tuple knows what is in
-     * it.
+     * The same copy, but the receiver saves all that is overwritten: a directory was added since
+     * the nodes were a pair, and no tuple knows what is in it.
      */
     public Overwriting withAddedDirectory() {
         return new Overwriting(plan, Keep.EVERYTHING, own, other, givenUp);

@@ -20,7 +20,9 @@ public final class PolicyMoments {
         return without(t).change().policy(of(Kind.FULL)).logValid(false).done();
     }
 
-    /** The administrator takes the order back, or it was carried out. */
+    /**
+     * Removes the order for the next copy: the administrator took it back, or it was carried out.
+     */
     public static Tuple normal(Tuple t) {
         return without(t).change().policy(SyncPolicy.DEFAULT).done();
     }
@@ -41,7 +43,10 @@ public final class PolicyMoments {
         return without(t).change().policy(prim(uid, checked, Stage.OPENING)).done().loggedIn(log);
     }
 
-    /** Everything that changed before the log of the backup began is on the disk now. */
+    /**
+     * Notes that the backup may begin, because everything that changed before its log began is on
+     * the disk now.
+     */
     public static Tuple backupMayBegin(Tuple t) {
         boolean opening = t.policy().kind() == Kind.PRIM && t.policy().stage() == Stage.OPENING;
         return opening ? t.change().policy(t.policy().at(Stage.READY)).done() : t;

@@ -1,7 +1,8 @@
 package safekit.core.generation;
 
 /**
- * What one node contributes to a {@link Meeting}.
+ * The facts about one node that {@link Meeting} compares with those of the other node to decide
+ * whose data wins.
  *
  * @param tuple what the node remembers about its data
  * @param serving whether it acknowledges writes of the application now

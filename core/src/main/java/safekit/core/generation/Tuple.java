@@ -106,14 +106,17 @@ public record Tuple(
                 0);
     }
 
-    /** This node has no data any more. Only its steps go on, because they must never repeat. */
+    /**
+     * Notes that this node has no data any more. Only its steps go on, because they must never
+     * repeat.
+     */
     public Tuple forgotten() {
         return empty(directories).beginningAt(steps);
     }
 
     /**
-     * Steps are counted from here. A new installation begins with a number that no earlier one can
-     * have reached.
+     * Sets the number from which steps are counted. A new installation begins with a number that no
+     * earlier one can have reached.
      */
     public Tuple beginningAt(long first) {
         return change().steps(first).done();
@@ -136,7 +139,7 @@ public record Tuple(
         return id == 0 && !history.isEmpty() ? history.getLast() : id;
     }
 
-    /** This node serves for the first time ever. */
+    /** Gives the data its first id, when this node serves for the first time ever. */
     public Tuple first(long newId) {
         Check.that(id == 0, "a first id replaces no other");
         var draft = withoutWaiting().id(newId).standing(Standing.SOLE).logValid(false);
@@ -144,8 +147,8 @@ public record Tuple(
     }
 
     /**
-     * A node that serves waits for no backup and no command, and its data is its own. If it loses
-     * its power, its last role was PRIM.
+     * Drafts the tuple of a node that serves: it waits for no backup and no command, and its data
+     * is its own. If it loses its power, its last role was PRIM.
      */
     private TupleDraft withoutWaiting() {
         boolean waits = policy.adopts() || policy.kind() == SyncPolicy.Kind.HELD;
@@ -154,8 +157,8 @@ public record Tuple(
     }
 
     /**
-     * This node is about to acknowledge writes that the other node does not get. Its data gets a
-     * new id first, or the two nodes could have different data under the same id.
+     * Gives the data a new id ("mints" one) before this node acknowledges writes that the other
+     * node does not get. Otherwise the two nodes could have different data under the same id.
      */
     public Tuple minted(long newId) {
         Check.that(id != 0, "only data that has an id is minted again");
@@ -177,23 +180,23 @@ public record Tuple(
     }
 
     /**
-     * The secondary takes over. It names no log of what it received: the old primary has named each
-     * extent in its own logs before it sent anything, and those logs count whenever the two meet.
-     * Its last role stays SECOND: if the old primary is still alive and both serve, the old primary
-     * goes on.
+     * Gives the data a new id when the secondary takes over. The secondary names no log of what it
+     * received: the old primary has named each extent in its own logs before it sent anything, and
+     * those logs count whenever the two meet. Its last role stays SECOND: if the old primary is
+     * still alive and both serve, the old primary goes on.
      */
     public Tuple takenOver(long newId) {
         return change().logs(logs.withActivity(List.of())).done().minted(newId);
     }
 
-    /** The application was on this node last. */
+    /** Notes that the application was on this node last. */
     public Tuple asLastPrimary() {
         return change().lastRole(PairRole.PRIM).done();
     }
 
     /**
-     * {@code prim} although the other node may have gone on. If both nodes turn out to serve, this
-     * one does not count as the former primary.
+     * Gives the data a new id for the command {@code prim}, although the other node may have gone
+     * on. If both nodes turn out to serve, this one does not count as the former primary.
      */
     public Tuple mintedByOrder(long newId) {
         var draft = minted(newId).change();
@@ -216,7 +219,7 @@ public record Tuple(
                 .done();
     }
 
-    /** This node serves alone and names the extents that it changes in this log. */
+    /** Adds the log in which this node names the extents that it changes while it serves alone. */
     public Tuple loggedIn(int log) {
         Tuple t = withRoomForLogs();
         return t.change()
@@ -245,8 +248,8 @@ public record Tuple(
     }
 
     /**
-     * While a backup of this node waits to be restored on the other one, the backup needs this log
-     * too.
+     * Adds this log to those that a backup of this node needs, while the backup waits to be
+     * restored on the other node.
      */
     private Tuple sincePoint(int log) {
         if (policy.kind() != SyncPolicy.Kind.PRIM || policy.stage() == SyncPolicy.Stage.LOST) {
@@ -330,20 +333,20 @@ public record Tuple(
         return change().standing(Standing.SHARED).done();
     }
 
-    /** The other node may have newer data from now on. */
+    /** Notes that the other node may have newer data from now on. */
     public Tuple stale() {
         return standing == Standing.STALE ? this : change().standing(Standing.STALE).done();
     }
 
     /**
-     * This node may lack writes that it has confirmed: its disk failed, or it could not apply a
-     * change.
+     * Notes that this node may lack writes that it has confirmed: its disk failed, or it could not
+     * apply a change.
      */
     public Tuple doubtful() {
         return change().boot(Boot.VOID).done();
     }
 
-    /** A swap has ended, and this is the node's new role. */
+    /** Notes the node's new role after a swap. */
     public Tuple swapped(PairRole role, Boot now) {
         return change().lastRole(role).roleAtLastStop(role).logs(Logs.NONE).boot(now).done();
     }
@@ -364,7 +367,10 @@ public record Tuple(
         return change().logs(logs.withActivity(List.of(firstLog))).done();
     }
 
-    /** The module stops in order. Without a role now, the role of the last stop stays. */
+    /**
+     * Notes that the module stops in order, and in which role. Without a role now, the role of the
+     * last stop stays.
+     */
     public Tuple stopped(PairRole role, boolean synced) {
         var draft = change().roleAtLastStop(role == PairRole.NONE ? roleAtLastStop : role);
         return (synced ? draft.boot(Boot.CLEAN) : draft).done();
@@ -389,9 +395,9 @@ public record Tuple(
     }
 
     /**
-     * This node has made one more step with the other node, which remembers it. After its disk went
-     * back it goes on above all that the other one has heard: else a step that was made twice would
-     * hide that the other disk goes back next.
+     * Counts one more step of this node, which the other node remembers. After this disk went back,
+     * the count goes on above all that the other one has heard: else a step that was made twice
+     * would hide that the other disk goes back next.
      *
      * @param heard the most steps of this node that the other one has heard
      */

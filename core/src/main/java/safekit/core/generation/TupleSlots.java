@@ -89,7 +89,10 @@ public final class TupleSlots {
         return file.array();
     }
 
-    /** One slot. {@code whole} means that its checksum is right, so its write was complete. */
+    /**
+     * What was read from one of the two slots. {@code whole} means that its checksum is right, so
+     * its write was complete.
+     */
     private record Slot(long sequence, @Nullable Tuple tuple, boolean whole, String problem) {}
 
     private static Slot slot(int index, byte[] bytes) {

@@ -61,7 +61,10 @@ public final class Light implements Cloneable {
 
     /** What the node must do, in this order. */
     public sealed interface Effect {
-        /** Does some work. Answered by {@link Event.Ended} with the same number. */
+        /**
+         * Runs one {@link Work}, a step of a change of state. Answered by {@link Event.Ended} with
+         * the same number.
+         */
         record Run(long number, Work work) implements Effect {}
 
         /** Ends the script that runs now. */
@@ -332,8 +335,8 @@ public final class Light implements Cloneable {
     }
 
     /**
-     * The work failed that lets the module serve, or succeeded at last. The obstacle can pass, so
-     * the log names it once and the module tries again.
+     * Notes whether work without which the module cannot serve has failed, or succeeded at last.
+     * The obstacle can pass, so the log names it once and the module tries again.
      */
     private void attempted(Work work, Event.Ended ended, List<Effect> effects) {
         if (ended.success()) {

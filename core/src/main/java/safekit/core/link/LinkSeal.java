@@ -21,6 +21,8 @@ public final class LinkSeal {
     private long count;
 
     /**
+     * Makes the seal for one direction of a connection.
+     *
      * @param agreed the key of this connection, which both greetings have changed
      * @param ofCaller whether the side that called writes these messages
      */
@@ -41,7 +43,7 @@ public final class LinkSeal {
         return out.array();
     }
 
-    /** Decrypts the next message, and refuses what the other side did not write as that. */
+    /** Decrypts the next message, and refuses anything but what the other side wrote next. */
     public ByteBuffer open(byte[] sealed) throws Refused {
         var out = ByteBuffer.allocate(sealed.length);
         current().open(count++, NOTHING.duplicate(), ByteBuffer.wrap(sealed), out);

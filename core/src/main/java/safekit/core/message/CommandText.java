@@ -4,10 +4,10 @@ import java.util.function.Predicate;
 
 /** Texts that the {@code safekit} command prints itself. */
 public final class CommandText {
-    /** The command prints one of the dots per second, all in one line. */
+    /** Printed while the command waits for safeadmin: one dot per second, all in one line. */
     public static final String WAITING_FOR_SAFEADMIN = "Waiting for safeadmin ..........";
 
-    /** The daemon did not answer. The exit code is 3. */
+    /** Printed when the daemon did not answer. The exit code is 3. */
     public static final String SAFEADMIN_NOT_RUNNING =
             "Error: safeadmin administrator daemon not running";
 
@@ -30,7 +30,7 @@ public final class CommandText {
         return unit ? "systemctl start safeadmin" : safe + "/private/bin/safeadmin &";
     }
 
-    /** A text that is no time, or a time that its attribute cannot hold. */
+    /** The error for a text that is no time, or for a time that its attribute cannot hold. */
     public static String invalidTime(String value, String attribute, String unit) {
         return "Error: invalid value '%s' for the attribute %s (expected time unit: '%s')"
                 .formatted(value, attribute, unit);

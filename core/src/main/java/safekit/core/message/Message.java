@@ -32,12 +32,12 @@ public enum Message {
     HEARTBEAT_DOWN(514, E, "heart", "Resource heartbeat.<id> set to down by heart"),
     HEARTBEAT_UP(515, I, "heart", "Resource heartbeat.<id> set to up by heart"),
     /**
-     * The origin is the name of the checker. A resource that goes down is always shown, one that
-     * comes up only by {@code safekit log -A}.
+     * A checker found its resource down; the origin is the name of the checker. A resource that
+     * goes down is always shown, one that comes up only by {@code safekit log -A}.
      */
     RESOURCE_DOWN(516, C, "checker", "Resource <resource> set to down by <checker>"),
     RESOURCE_UP(517, I, "checker", "Resource <resource> set to up by <checker>"),
-    /** A main resource got any other value, also by {@code safekit set}. */
+    /** A main resource got a value that no other message tells, also by {@code safekit set}. */
     RESOURCE_SET(518, I, "safekit", "Resource <resource> set to <value> by <identity>"),
     REPLICATION_DEGRADED(519, C, "nfsadmin", "Resource rfs.degraded set to up by nfsadmin"),
 
@@ -54,7 +54,10 @@ public enum Message {
     FAILOVER_OFF_STOPSTART(533, E, "heart", "Transition STOPSTART from failover-off"),
     DEFAULTPRIM_SWAP(534, E, "heart", "Transition SWAP from defaultprim"),
     SWAP_BEGUN(535, E, "heart", "Begin of Swap"),
-    /** The blank at the end belongs to the text: scripts may look for it. */
+    /**
+     * A start by {@code prim} was given up. The blank at the end belongs to the text: scripts may
+     * look for it.
+     */
     PRIM_ABORTED(536, E, "heart", "Requested prim start aborted "),
     LICENSE_DEMO(537, C, "heart", "License : NO license : Demo 3 days"),
 
@@ -89,8 +92,8 @@ public enum Message {
             "Automatic synchronization cannot be applied due to an abnormal delta"
                     + " between the dates of the last synchronization"),
     /**
-     * The directory as the application sees it. SafeKit 8 prints a suffix, because it renames the
-     * directory; this version does not.
+     * A reintegration begins with a directory, named as the application sees it. SafeKit 8 prints a
+     * suffix, because it renames the directory; this version does not.
      */
     UPDATING_DIRECTORY(545, E, "reintegre", "Updating directory tree from <directory>"),
     COPIED(
@@ -98,7 +101,10 @@ public enum Message {
             E,
             "reintegre",
             "Copied <bytes> bytes, <files> files, <seconds> sec, <rate> KB/sec"),
-    /** The policy is {@code synchronize}, {@code full} or {@code external}. */
+    /**
+     * A reintegration has ended; the policy is {@code synchronize}, {@code full} or
+     * {@code external}.
+     */
     REINTEGRATION_ENDED(547, E, "rfsplug", "Reintegration ended (<policy>)"),
     UPTODATE(548, E, "rfsplug", "Uptodate replicated file system"),
     TLS_HANDSHAKE_FAILED(
@@ -116,9 +122,12 @@ public enum Message {
     VIP_EXTENSION_FAILED(565, E, "vipplug", "Unable to load vip kernel extension"),
 
     SCRIPT_FAILED(900, E, "userplug", "Script <script> exited with <code>"),
-    /** The attribute is {@code nicestoptimeout} or {@code forcestoptimeout}. */
+    /**
+     * A stop script took longer than the attribute {@code nicestoptimeout} or
+     * {@code forcestoptimeout} allows.
+     */
     SCRIPT_KILLED(901, E, "userplug", "Script <script> killed after <seconds> s (<attribute>)"),
-    /** The reason names the directory. */
+    /** A replicated directory failed its check; the reason names the directory. */
     REPLICATION_REFUSED(905, E, "rfsplug", "Replication does not start: <reason>"),
     DIRECTORIES_DIFFER(
             906,
@@ -126,7 +135,7 @@ public enum Message {
             "rfsplug",
             "The nodes replicate different directories, exclusions or access lists:"
                     + " apply the same configuration on both"),
-    /** Only written with {@code reidetail="on"}. */
+    /** A reintegration copied data of a file; only written with {@code reidetail="on"}. */
     FILE_COPIED(907, I, "reintegre", "Copied data of <file>"),
     USED_BY_PROCESS(
             908,
@@ -172,7 +181,10 @@ public enum Message {
     /** The first line after a time in which the log could not be written. */
     LINES_LOST(909, E, "heart", "<count> lines of this log are lost: <reason>"),
 
-    /** For example a program that the machine started earlier than safeadmin. */
+    /**
+     * Something changed the data while no fence protected it, for example a program that the
+     * machine started earlier than safeadmin.
+     */
     CHANGED_UNFENCED(
             955,
             E,
@@ -190,7 +202,7 @@ public enum Message {
                     + " safekit prim -m <module> here. To give it up (copy the directories away first:"
                     + " the quarantine takes only what fits): safekit stop -m <module>, then safekit"
                     + " second fullsync -m <module> here"),
-    /** The same, but neither server serves now. */
+    /** One node's disk went back and that node served alone since; neither server serves now. */
     BOTH_WENT_ON(
             957,
             E,
@@ -242,7 +254,7 @@ public enum Message {
             "heart",
             "Failover is off: this server waits for <peer>. When <peer> stays away, serve here with"
                     + " safekit stop -m <module>, then safekit prim -m <module>"),
-    /** Follows the line with a fixed text that says that a resource is down. */
+    /** Says why a resource is down, after the line with the fixed text that says that it is. */
     DOWN_BECAUSE(934, E, "checker", "<resource> is down: <reason>"),
 
     QUARANTINE_BEGUN(

@@ -11,7 +11,7 @@ import safekit.core.script.Action;
  * VerbRules} handles the question or answer in the same heartbeat.
  */
 final class BeatRules {
-    /** Stands for the stream where heartbeats of a network have their number. */
+    /** Takes the place of a network's number for a heartbeat that came on the stream. */
     static final int STREAM = -1;
 
     /** Stands for a heartbeat that the configuration no longer has. */
@@ -174,8 +174,8 @@ final class BeatRules {
     }
 
     /**
-     * A newer status without a claim takes the claim back, because heartbeats arrive in their
-     * order.
+     * Forgets the secondary's claim to the role when its newer status no longer has one, because
+     * heartbeats arrive in their order.
      */
     private static void claimOver(MirrorState s, Beat beat) {
         boolean same = beat.incarnation() == s.peerIncarnation && beat.session() == s.session;

@@ -110,8 +110,8 @@ public sealed interface Effect {
     record Reopen() implements Effect {}
 
     /**
-     * Writes the anchor and the one before into the replicated directories. It is on the disk when
-     * the effect returns.
+     * Marks the replicated directories with the {@link Tuple#anchor} and the one before. The mark
+     * is on the disk when the effect returns.
      */
     record WriteAnchor(long anchor, long previous) implements Effect {}
 

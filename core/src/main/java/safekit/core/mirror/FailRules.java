@@ -11,9 +11,9 @@ final class FailRules {
     private FailRules() {}
 
     /**
-     * Replication failed on this node. If the node serves, it goes on without replication once its
-     * secondary has noted that on its disk. If it does not serve, it may lack data that it has
-     * confirmed, so it must receive the data again.
+     * Handles a failure of replication on this node. If the node serves, it goes on without
+     * replication once its secondary has noted that on its disk. If it does not serve, it may lack
+     * data that it has confirmed, so it must receive the data again.
      */
     static void replicationFailed(Move move, String why) {
         MirrorState s = move.s;
@@ -39,9 +39,10 @@ final class FailRules {
     }
 
     /**
-     * The disk of the data failed. The secondary still has what a primary's disk lost, so the
-     * primary stops serving and the node whose disk is sound serves (docs/decisions/022). A node
-     * that serves alone can ask nobody and goes on, as any file system does.
+     * Handles a failure of the disk that holds the data. The secondary still has what a primary's
+     * disk lost, so the primary stops serving and the node whose disk is sound serves
+     * (docs/decisions/022). A node that serves alone can ask nobody and goes on, as any file system
+     * does.
      */
     static void diskFailed(Move move, String why) {
         switch (move.s.phase) {
@@ -80,7 +81,10 @@ final class FailRules {
         }
     }
 
-    /** The disk refused what a decision relies on. */
+    /**
+     * Handles a failed {@link Effect.Settle} or {@link Effect.Drain}: the disk refused what a
+     * decision relies on.
+     */
     static void settleFailed(Move move, Event.SettleFailed failed) {
         MirrorState s = move.s;
         if (failed.token() == s.settleToken) {

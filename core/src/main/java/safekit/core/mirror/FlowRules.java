@@ -72,7 +72,7 @@ final class FlowRules {
         }
     }
 
-    /** Tells users once; again only after the two nodes were a pair. */
+    /** Tells users that the stream fails: once, and again only after the two nodes were a pair. */
     private static void tell(Move move, String what) {
         if (!move.s.streamFailureTold) {
             move.s.streamFailureTold = true;
@@ -81,7 +81,7 @@ final class FlowRules {
         }
     }
 
-    /** The two nodes are a pair, so the stream works. */
+    /** Forgets earlier failures of the stream, because the two nodes are a pair. */
     static void works(MirrorState s) {
         s.unconnectedSince = 0;
         s.streamFailureTold = false;

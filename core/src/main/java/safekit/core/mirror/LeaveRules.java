@@ -21,7 +21,7 @@ final class LeaveRules {
     // ---- an ordered stop
 
     /**
-     * A stop, stopstart or wait begins. The node keeps its role until the application is stopped.
+     * Begins a stop, stopstart or wait. The node keeps its role until the application is stopped.
      */
     static void stop(Move move, MirrorState.Ending ending) {
         MirrorState s = move.s;
@@ -48,8 +48,8 @@ final class LeaveRules {
     }
 
     /**
-     * The stop scripts of the role have ended. A primary finishes its writes and offers its role; a
-     * secondary tells the primary that it stops.
+     * Goes on with a stop or swap when the stop scripts of the role have ended. A primary finishes
+     * its writes and offers its role; a secondary tells the primary that it stops.
      */
     static void applicationStopped(Move move) {
         MirrorState s = move.s;
@@ -89,7 +89,9 @@ final class LeaveRules {
         move.reach(Task.Milestone.CLOSED);
     }
 
-    /** No write is under way, and everything is on this node's disk. */
+    /**
+     * Goes on with a stop or swap when no write is under way and everything is on this node's disk.
+     */
     static void drained(Move move, long token) {
         MirrorState s = move.s;
         if (token != s.drainToken) {
@@ -105,7 +107,7 @@ final class LeaveRules {
         }
     }
 
-    /** The virtual addresses and the mount are gone. */
+    /** Goes on with a stop or swap when the virtual addresses and the mount are gone. */
     static void closed(Move move) {
         move.s.closed = true;
         switch (move.s.phase) {
@@ -169,8 +171,8 @@ final class LeaveRules {
     }
 
     /**
-     * The secondary accepts the role. This node tells it to begin only after its own disk says that
-     * the peer will have newer data.
+     * Hands the role to the secondary, which has accepted it. This node tells the secondary to
+     * begin only after its own disk says that the peer will have newer data.
      */
     static void accepted(Move move, Beat beat) {
         MirrorState s = move.s;
@@ -185,7 +187,10 @@ final class LeaveRules {
         }
     }
 
-    /** The secondary refuses the role, so this node still has the newest data. */
+    /**
+     * Gives the data a new id and ends the run when the secondary refuses the role: this node still
+     * has the newest data.
+     */
     static void refused(Move move, Beat beat) {
         MirrorState s = move.s;
         if (offering(s) && beat.nonce() == s.nonce) {
@@ -196,7 +201,10 @@ final class LeaveRules {
         }
     }
 
-    /** Failover is off at the secondary: both nodes keep what they have, and nobody takes over. */
+    /**
+     * Ends the run when failover is off at the secondary: both nodes keep what they have, and
+     * nobody takes over.
+     */
     static void kept(Move move, Beat beat) {
         MirrorState s = move.s;
         if (offering(s) && beat.nonce() == s.nonce) {
@@ -218,8 +226,8 @@ final class LeaveRules {
     // ---- a secondary that stops
 
     /**
-     * Everything that was received is on the disk. The node notes that the primary goes on without
-     * it, then tells the primary.
+     * Lets a secondary that stops leave its role, once everything that it received is on the disk.
+     * The node notes that the primary goes on without it, then tells the primary.
      */
     static void resign(Move move) {
         MirrorState s = move.s;
@@ -251,8 +259,8 @@ final class LeaveRules {
     // ---- a serving node that must not go on
 
     /**
-     * The peer has newer data. This node acknowledges nothing more, notes on its disk that its data
-     * is old, stops everything, and starts again to receive.
+     * Yields to a peer that has newer data. This node acknowledges nothing more, notes on its disk
+     * that its data is old, stops everything, and starts again to receive.
      */
     static void giveWay(Move move, String why) {
         MirrorState s = move.s;
@@ -364,12 +372,12 @@ final class LeaveRules {
         }
     }
 
-    /** All stop scripts have ended, poststop too. */
+    /** Orders the last sync of the disk when all stop scripts have ended, poststop too. */
     static void stopped(Move move) {
         move.settleThen(MirrorState.Pending.CLOSE);
     }
 
-    /** The disk is synced: the run ends. */
+    /** Ends the run once the disk is synced: the process exits, or the module starts again. */
     static void synced(Move move) {
         MirrorState s = move.s;
         MirrorState.Ending ending = s.ending;

@@ -71,7 +71,10 @@ public final class MirrorState implements Cloneable {
     /** When a peer that is not understood last said that it serves; 0 = never. */
     long rivalHeardAt;
 
-    /** When to draw the clients back from such a peer; 0 = there is no need. */
+    /**
+     * When to announce the addresses again, to draw the clients back from a peer that is not
+     * understood; 0 = there is no need.
+     */
     long announceAt;
 
     String refusedWhy = "";
@@ -208,8 +211,8 @@ public final class MirrorState implements Cloneable {
     boolean witnessLost;
 
     /**
-     * Whether that happened while this node lost its peer: then only the peer or an administrator
-     * ends the wait.
+     * Whether no witness answered while this node lost its peer: then only the peer or an
+     * administrator ends the wait.
      */
     boolean outvoted;
 

@@ -14,8 +14,8 @@ import safekit.core.script.ScriptCall;
 import safekit.core.script.ScriptTable;
 
 /**
- * One step while it is being decided: the copy of the state that the rules change, and the effects
- * in their order.
+ * Collects the result of one call of {@link Mirror#step} while the rules decide: the copy of the
+ * state that they change, and the effects that they add, in order.
  */
 final class Move {
     final MirrorState s;
@@ -26,7 +26,7 @@ final class Move {
         s = draft;
     }
 
-    /** Adds to the sentence that explains this step. */
+    /** Adds to the sentence that explains this decision. */
     void because(String sentence) {
         if (!reason.isEmpty()) {
             reason.append("; ");
@@ -57,8 +57,8 @@ final class Move {
     }
 
     /**
-     * Writes one more step to the disk, so that the peer notices if this disk goes back to an older
-     * state one day.
+     * Writes one more step ({@link Tuple#steps}) to the disk, so that the peer notices if this disk
+     * goes back to an older state one day.
      */
     void step() {
         write(s.tuple);
@@ -195,7 +195,10 @@ final class Move {
         add(new Effect.SendControl(control));
     }
 
-    /** Begins a new question. Only answers to this question count, and silence counts from now. */
+    /**
+     * Begins a new question to the peer. Only answers to this question count, and silence counts
+     * from now.
+     */
     void askAfresh() {
         s.nonce = fresh();
         s.askedAt = s.running;
@@ -209,12 +212,18 @@ final class Move {
         return s.tuple.minted(mints ? fresh() : s.tuple.id());
     }
 
-    /** Has everything applied and synced; the decision is carried out when that is done. */
+    /**
+     * Orders that everything received is applied and the disk is synced; the decision {@code next}
+     * is carried out when that is done.
+     */
     void settleThen(MirrorState.Pending next) {
         settleThen(next, SafetyRule.SYNC_BEFORE_STANDING);
     }
 
-    /** The same, for another safety rule. */
+    /**
+     * Orders the sync before the decision {@code next}, or decides at once if the module does not
+     * obey {@code rule}.
+     */
     void settleThen(MirrorState.Pending next, SafetyRule rule) {
         if (!s.settings.obeys(rule)) {
             Mirror.goOn(this, next);

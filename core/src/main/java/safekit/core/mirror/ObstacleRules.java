@@ -89,7 +89,8 @@ final class ObstacleRules {
     }
 
     /**
-     * A task succeeded. If it was the one that the node waited for, the change of state goes on.
+     * Handles a task that succeeded. If it was the one that the node waited for, the change of
+     * state goes on.
      */
     static void succeeded(Move move, Task task) {
         MirrorState s = move.s;
@@ -104,7 +105,7 @@ final class ObstacleRules {
         }
     }
 
-    /** As far as this node knows, nothing is in the way any more. */
+    /** Clears the obstacle, because nothing is in the way any more as far as this node knows. */
     static void passed(Move move) {
         if (move.s.obstacle.isPresent()) {
             move.s.obstacle = Obstacle.NONE;

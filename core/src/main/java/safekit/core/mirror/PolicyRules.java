@@ -89,7 +89,7 @@ final class PolicyRules {
         return s.pending != MirrorState.Pending.NONE;
     }
 
-    /** All earlier changes are on the disk, so the backup may begin. */
+    /** Notes and answers that the backup may begin, because all earlier changes are on the disk. */
     static void captured(Move move) {
         move.persist(PolicyMoments.backupMayBegin(move.s.tuple));
         reply(move, "");

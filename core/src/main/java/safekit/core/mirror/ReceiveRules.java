@@ -87,10 +87,10 @@ final class ReceiveRules {
     }
 
     /**
-     * A checkpoint is complete on this node. The primary is about to forget which changes came
-     * before it, so it must be able to notice if this disk goes back to an older state one day.
-     * Therefore this node writes one more step, and tells it, before the primary hears of the
-     * checkpoint.
+     * Confirms a checkpoint that is complete on this node. The primary is about to forget which
+     * changes came before it, so it must be able to notice if this disk goes back to an older state
+     * one day. Therefore this node writes one more step, and tells it, before the primary hears of
+     * the checkpoint.
      */
     static void checkpointHeld(Move move, Event.CheckpointHeld held) {
         MirrorState s = move.s;

@@ -33,7 +33,10 @@ final class RetryRules {
         return s.failures == 0 || s.running >= s.receivesFrom;
     }
 
-    /** The node is SECOND again. The failures are forgotten when that has lasted for a while. */
+    /**
+     * Notes that the node is SECOND again. The failures are forgotten when that has lasted for a
+     * while.
+     */
     static void granted(Move move) {
         MirrorState s = move.s;
         s.receivesFrom = s.running + ((s.settings.timeoutNanos() / FIRST_PART) << DOUBLINGS);

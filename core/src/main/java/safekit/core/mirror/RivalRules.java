@@ -39,8 +39,9 @@ final class RivalRules {
     }
 
     /**
-     * A peer that was silent is back, but is not understood. It may have served meanwhile, and have
-     * stopped or be about to yield without a word that reaches this node.
+     * Plans to announce the addresses again when a silent peer is back but not understood. The peer
+     * may have served meanwhile, and have stopped or be about to yield without a word that reaches
+     * this node.
      */
     static void mayHaveServed(MirrorState s) {
         s.announceAt = s.running + s.settings.doubtNanos();

@@ -107,7 +107,10 @@ final class SecondRules {
         LeaveRules.restart(move, "failover is off: " + reason, Action.stopstart);
     }
 
-    /** The witness does not answer either, so perhaps this node is the one that is cut off. */
+    /**
+     * Makes the secondary start again and wait instead of taking over: the witness does not answer
+     * either, so perhaps this node is the one that is cut off.
+     */
     static void withoutWitness(Move move) {
         move.persist(move.s.tuple.stale());
         Silence.outvoted(move.s);

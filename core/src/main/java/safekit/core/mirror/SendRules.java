@@ -11,7 +11,7 @@ import safekit.core.generation.Tuple;
 final class SendRules {
     private SendRules() {}
 
-    /** A node asks to get the data. */
+    /** Opens a session for a node that asks for the data, if this node can send it now. */
     static void join(Move move, Beat receiver) {
         MirrorState s = move.s;
         BeatRules.heard(move, BeatRules.STREAM, receiver);
@@ -60,7 +60,7 @@ final class SendRules {
         move.add(new Effect.Copy(s.session, plan, begun.receiver()));
     }
 
-    /** Everything is on the receiver's disk. This node syncs its own disk, then offers a new id. */
+    /** Syncs this node's disk once everything is on the receiver's; then it offers a new id. */
     static void copied(Move move, long session) {
         MirrorState s = move.s;
         if (session != s.session || s.reintegration != MirrorState.Reintegration.COPYING) {
@@ -138,8 +138,8 @@ final class SendRules {
     }
 
     /**
-     * The receiver was lost before the end. This node's {@code base} and offered ids say what the
-     * receiver has.
+     * Ends a reintegration whose receiver was lost before the end. This node's {@code base} and
+     * offered ids say what the receiver has.
      */
     static void loseReceiver(Move move, String why) {
         MirrorState s = move.s;

@@ -18,7 +18,8 @@ final class ServeRules {
     private ServeRules() {}
 
     /**
-     * This node serves alone. The new tuple is on the disk before anybody can see a consequence.
+     * Lets this node serve alone. The new tuple is on the disk before anybody can see a
+     * consequence.
      */
     static void serveAlone(Move move, Tuple tuple, String reason) {
         MirrorState s = move.s;
@@ -161,7 +162,10 @@ final class ServeRules {
         Silence.servingTurn(move);
     }
 
-    /** Neither the secondary nor the witness answers: the secondary may take over. */
+    /**
+     * Makes the primary yield when neither the secondary nor the witness answers, because the
+     * secondary may take over.
+     */
     static void withoutWitness(Move move) {
         move.s.witnessMissed = false;
         Silence.outvoted(move.s);
@@ -209,7 +213,10 @@ final class ServeRules {
         move.send(Verb.DROP, s.nonce, s.peerIncarnation);
     }
 
-    /** The secondary has noted on its disk that it may not take over. */
+    /**
+     * Lets the primary go on alone when the secondary has noted on its disk that it may not take
+     * over.
+     */
     static void dropped(Move move, Beat beat) {
         MirrorState s = move.s;
         boolean engaged =
@@ -291,18 +298,18 @@ final class ServeRules {
     }
 
     /**
-     * So much has changed since the last checkpoint that a crash would cost a long comparison. The
-     * next checkpoint comes after a third of the usual time. It does not come at once, because
-     * every extent is logged again after it.
+     * Brings the next checkpoint forward, because so much has changed since the last one that a
+     * crash would cost a long comparison. The next checkpoint comes after a third of the usual
+     * time. It does not come at once, because every extent is logged again after it.
      */
     static void activityGrew(Move move) {
         move.s.checkpointAt -= move.s.settings.checkpointNanos() / 3 * 2;
     }
 
     /**
-     * The secondary stops in order. After one more checkpoint only what changes from then on must
-     * be compared when it comes back. The secondary repeats its message with each pulse and waits
-     * half of the timeout.
+     * Drops a secondary that stops in order, if possible after one more checkpoint. Then only what
+     * changes after that checkpoint must be compared when the secondary comes back. The secondary
+     * repeats its message with each pulse and waits half of the timeout.
      */
     static void resigned(Move move) {
         MirrorState s = move.s;
@@ -368,8 +375,8 @@ final class ServeRules {
     }
 
     /**
-     * The peer says that it does not serve. If it did, seen or unheard, clients and routers may
-     * still send to it, so this node announces the addresses again.
+     * Handles a peer that says that it does not serve. If it did, seen or unheard, clients and
+     * routers may still send to it, so this node announces the addresses again.
      */
     static void peerDoesNotServe(Move move) {
         MirrorState s = move.s;

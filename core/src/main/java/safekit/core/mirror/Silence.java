@@ -40,7 +40,10 @@ final class Silence {
         return lasts(move) >= move.s.settings.timeoutNanos();
     }
 
-    /** Whether the peer was silent for a full timeout, and also since a question that is as old. */
+    /**
+     * Whether a full timeout has passed since the peer was last heard, and also since this node
+     * began its last question.
+     */
     static boolean isSure(Move move) {
         return move.s.running - begun(move) >= move.s.settings.timeoutNanos();
     }
@@ -85,7 +88,10 @@ final class Silence {
         }
     }
 
-    /** The witness has answered, or it has not answered in time. */
+    /**
+     * Goes on with the decision that waited for the witness, which has answered or has not answered
+     * in time.
+     */
     static void witnessed(Move move, Event.WitnessTested tested) {
         MirrorState s = move.s;
         if (tested.token() != s.witnessToken) {
@@ -131,7 +137,7 @@ final class Silence {
         }
     }
 
-    /** This node and the peer are cut off, and the witness is on the other side. */
+    /** Notes that this node is cut off from its peer, and that the witness is on the other side. */
     static void outvoted(MirrorState s) {
         s.witnessLost = true;
         s.outvoted = true;

@@ -97,8 +97,8 @@ final class StartRules {
     }
 
     /**
-     * The last resource that the start waited for has a value. Answers that came before did not
-     * count, so the peer is asked again.
+     * Notes whether the start still waits for the first value of a resource. Once the last one has
+     * a value, the peer is asked again, because answers that came before did not count.
      */
     static void untested(Move move, boolean awaited) {
         move.s.untested = awaited;
@@ -400,7 +400,9 @@ final class StartRules {
         }
     }
 
-    /** When each node may have what the other one lacks: says so, and what to type. */
+    /**
+     * Logs that each node may have what the other one lacks, and what the administrator must type.
+     */
     private static void tellWhoDecides(Move move, Beat answer, Meeting meeting) {
         if (!move.s.settings.replicated() || meeting.source() != Meeting.Source.NOBODY) {
             return;

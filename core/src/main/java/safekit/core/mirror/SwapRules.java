@@ -123,8 +123,8 @@ final class SwapRules {
     }
 
     /**
-     * One of the two nodes stops in the middle of a swap, perhaps for good, so the other one must
-     * be able to serve.
+     * Abandons a swap when this node stops in the middle of it, perhaps for good, because the other
+     * node must be able to serve.
      */
     static void stops(Move move) {
         switch (move.s.phase) {
@@ -136,7 +136,8 @@ final class SwapRules {
     }
 
     /**
-     * The node is primary again. Its application is still stopped, and it still has its secondary.
+     * Calls the swap off, so that the node is primary again. Its application is still stopped, and
+     * it still has its secondary.
      */
     static void callOff(MirrorState s) {
         s.phase = Phase.PRIMARY;

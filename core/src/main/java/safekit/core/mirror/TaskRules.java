@@ -104,8 +104,8 @@ final class TaskRules {
     }
 
     /**
-     * A task failed. Scripts tell their failures in their own log, and the change of state goes on.
-     * Without the mount or an address the node cannot serve, so it waits for them.
+     * Handles a task that failed. Scripts tell their failures in their own log, and the change of
+     * state goes on. Without the mount or an address the node cannot serve, so it waits for them.
      */
     private static void failed(Move move, Task task, String detail) {
         switch (task) {

@@ -48,6 +48,6 @@ public enum Verb {
     SWAP_ACCEPT,
     /** An administrator ordered the swap on the secondary, which asks the primary to begin. */
     SWAP_ASK,
-    /** The same for {@code swap nosync}. */
+    /** As {@link #SWAP_ASK}, but the order was {@code swap nosync}. */
     SWAP_ASK_NOSYNC
 }

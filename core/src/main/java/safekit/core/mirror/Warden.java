@@ -121,7 +121,7 @@ public final class Warden {
         return new Step(next, List.of(new Effect.SendBeat(beat(next, Verb.NONE, 0, 0, 0))));
     }
 
-    /** A heartbeat of the peer arrived. */
+    /** Answers a heartbeat of the peer in place of the module, if it needs an answer. */
     public static Step heard(State state, long now, Beat beat) {
         if (beat.node() != state.settings().peerNode()) {
             return new Step(state, List.of());

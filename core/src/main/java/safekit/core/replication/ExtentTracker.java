@@ -86,9 +86,9 @@ public final class ExtentTracker {
     }
 
     /**
-     * A file was made under this name, or without a name. It is fresh if the current log leads to
-     * it. This is called after the change and looks at the log of now, because a checkpoint may
-     * have begun meanwhile.
+     * Notes that a file was made under this name, or without a name. It is
+     * {@linkplain #fresh(FileId) fresh} if the current log leads to it. This is called after the
+     * change and looks at the log of now, because a checkpoint may have begun meanwhile.
      */
     public void made(FileId file, Optional<Entry> as) {
         boolean found = as.isEmpty() || covers(new LogRecord.NameOf(as.get()));
@@ -177,7 +177,8 @@ public final class ExtentTracker {
     }
 
     /**
-     * These facts are in this log on the disk. If the log was dropped meanwhile, nothing changes.
+     * Notes that these facts are in this log on the disk. If the log was dropped meanwhile, nothing
+     * changes.
      */
     public void logged(int log, List<LogRecord> facts) {
         Extents extents = logs.get(log);
@@ -192,7 +193,7 @@ public final class ExtentTracker {
         begin(log);
     }
 
-    /** The tuple names only these logs and the current one, so all others are dropped. */
+    /** Drops all logs but these and the current one, because the tuple names no others. */
     public void keep(List<Integer> numbers) {
         logs.keySet().removeIf(log -> log != current && !numbers.contains(log));
     }

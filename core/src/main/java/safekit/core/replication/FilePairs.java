@@ -18,7 +18,10 @@ public final class FilePairs {
     private long[] ours = new long[FIRST];
     private int[] ourGenerations = new int[FIRST];
 
-    /** Positions plus one, by the hash of either side; 0 means that the place is free. */
+    /**
+     * A hash table for each side finds a pair: it holds the pair's position plus one; 0 means that
+     * the place is free.
+     */
     private int[] byTheirs = new int[2 * FIRST];
 
     private int[] byOurs = new int[2 * FIRST];
@@ -71,7 +74,7 @@ public final class FilePairs {
         byOurs[ourSlot(our.number(), our.generation())] = size;
     }
 
-    /** A file of the other node has lost its partner here. It is still remembered. */
+    /** Notes that a file of the other node has lost its partner here. It is still remembered. */
     public void part(FileId their) {
         int at = position(their);
         if (at != NONE && ours[at] != 0) {

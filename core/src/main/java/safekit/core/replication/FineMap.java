@@ -39,7 +39,7 @@ public final class FineMap {
     }
 
     /**
-     * The map goes on with another log. What it knows stays known, and these other extents are
+     * Lets the map go on with another log. What it knows stays known, and these other extents are
      * unknown. The caller must not change them any more.
      */
     public void beyond(Extents others) {
@@ -51,7 +51,7 @@ public final class FineMap {
         return extentSize;
     }
 
-    /** These bytes are being changed. */
+    /** Marks the blocks of these bytes as changed, if the map can track their extents. */
     public void written(long number, int generation, long offset, long length) {
         if (length <= 0) {
             return;

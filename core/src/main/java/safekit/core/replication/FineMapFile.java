@@ -30,7 +30,8 @@ public final class FineMapFile {
     private FineMapFile() {}
 
     /**
-     * What a map belongs to. It is used only together with exactly this data and these logs.
+     * The data and the logs that a saved map describes. It is used only together with exactly
+     * these.
      *
      * @param dataId the id of the data
      * @param logs the logs of changes whose extents the map describes

@@ -12,7 +12,10 @@ public final class Latencies {
     private static final int STEP_BITS = 5;
     private static final int STEPS = 1 << STEP_BITS;
 
-    /** The greatest value, above an hour. Longer times count as this. */
+    /**
+     * The longest time that is recorded, in microseconds: above an hour. Longer times count as
+     * this.
+     */
     private static final long MOST = 1L << 32;
 
     private final long[] counts = new long[bucket(MOST) + 1];
@@ -56,8 +59,8 @@ public final class Latencies {
     }
 
     /**
-     * The place in the histogram. Values below 32 have one each; then 32 places cover each power of
-     * two.
+     * Finds the place of a time in the histogram. Values below 32 have one each; then 32 places
+     * cover each power of two.
      */
     private static int bucket(long micros) {
         int shift = Math.max(0, 63 - STEP_BITS - Long.numberOfLeadingZeros(micros | 1));

@@ -103,7 +103,7 @@ public final class Outstanding {
         return sequence;
     }
 
-    /** This node has done the change, or failed to do it. */
+    /** Notes that this node has done the change, or failed to do it. */
     public void localDone(long sequence) {
         Check.that(sequence >= oldest && sequence < next, "an operation that is done has begun");
         Check.that((states[index(sequence)] & LOCAL) == 0, "an operation is done once");
@@ -114,8 +114,8 @@ public final class Outstanding {
     }
 
     /**
-     * The secondary has confirmed everything up to this number. A number that came before changes
-     * nothing.
+     * Notes that the secondary has confirmed all changes up to this number. A number that came
+     * before changes nothing.
      */
     public void remoteDone(long upTo) {
         Check.that(upTo < next, "only what has begun is confirmed");
@@ -127,8 +127,8 @@ public final class Outstanding {
     }
 
     /**
-     * The secondary has synced its disk for this fsync. If the fsync waits no longer, nothing
-     * changes.
+     * Notes that the secondary has synced its disk for this fsync. If the fsync waits no longer,
+     * nothing changes.
      */
     public void remoteSynced(long sequence) {
         if (sequence >= oldest && sequence < next) {
@@ -207,7 +207,7 @@ public final class Outstanding {
     }
 
     /**
-     * The answer to a change that {@link #take} has returned was given. Its place may be used
+     * Notes that a change which {@link #take} has returned was answered. Its place may be used
      * again. Returns whether the change failed.
      */
     public boolean finish(long sequence) {
@@ -230,7 +230,10 @@ public final class Outstanding {
         return oldest == next;
     }
 
-    /** This node has done everything up to this number, so a sync of its disk covers that. */
+    /**
+     * The number up to which this node has done all changes, so that a sync of its disk covers
+     * them.
+     */
     public long locallyDoneUpTo() {
         long sequence = oldest;
         while (sequence < next && (states[index(sequence)] & LOCAL) != 0) {

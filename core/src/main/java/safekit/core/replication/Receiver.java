@@ -54,7 +54,7 @@ public final class Receiver {
         return ++received;
     }
 
-    /** The sender begins a checkpoint. */
+    /** Notes that the sender begins a checkpoint, and refuses one that is out of order. */
     public void checkpoint(long frameSession, long number, long after) throws Refused {
         bound(frameSession);
         boolean follows =
@@ -87,7 +87,9 @@ public final class Receiver {
         return -1;
     }
 
-    /** The disk was synced after {@link #checkpointToSync} had returned this checkpoint. */
+    /**
+     * Notes that the disk was synced after {@link #checkpointToSync} had returned this checkpoint.
+     */
     public void synced(long number) {
         for (Epoch epoch : epochs) {
             if (epoch.number <= number) {
@@ -97,7 +99,7 @@ public final class Receiver {
         }
     }
 
-    /** Everything before this checkpoint is on both disks. */
+    /** Forgets the checkpoints before this one, because everything before it is on both disks. */
     public void retire(long frameSession, long number) throws Refused {
         bound(frameSession);
         boolean known = false;
@@ -112,7 +114,9 @@ public final class Receiver {
         epochs.removeIf(epoch -> epoch.number < number);
     }
 
-    /** The change with this number was applied. Changes are applied one after the other. */
+    /**
+     * Notes that the change with this number was applied. Changes are applied one after the other.
+     */
     public void applied(long sequence) {
         Check.that(!failed, "nothing is applied after a failure");
         Check.that(sequence == applied + 1, "operations are applied in order");
@@ -121,8 +125,8 @@ public final class Receiver {
     }
 
     /**
-     * A change could not be applied. None after it is applied either, so the data is that of an
-     * earlier moment of the primary.
+     * Notes that a change could not be applied. None after it is applied either, so the data is
+     * that of an earlier moment of the primary.
      */
     public void fail(long sequence) {
         Check.that(sequence == applied + 1, "operations are applied in order");

@@ -210,7 +210,7 @@ public final class ResyncPlan {
         return all;
     }
 
-    /** The whole list in its order. */
+    /** All pieces of work in their order. */
     public List<Work> work() {
         return work;
     }
@@ -256,7 +256,7 @@ public final class ResyncPlan {
         };
     }
 
-    /** Some extents of the next piece are done, from its beginning. */
+    /** Notes that some extents of the next piece of work are done, from its beginning. */
     public void advanced(long count, long bytesSent) {
         bytes += bytesSent;
         boolean data = work.get(at) instanceof Data;
@@ -264,14 +264,14 @@ public final class ResyncPlan {
         partDone += data ? count : 0;
     }
 
-    /** The walk through all files is done up to this path. */
+    /** Notes that the walk through all files is done up to this path. */
     public void walked(Path path, long bytesSent) {
         bytes += bytesSent;
         files++;
         walked = Optional.of(path);
     }
 
-    /** The next piece is done. */
+    /** Notes that the next piece of work is done, and moves on to the one after it. */
     public void done() {
         Check.that(at < work.size(), "a piece of the plan is done");
         Work piece = work.get(at);

@@ -133,7 +133,10 @@ public final class ScriptTable {
         }
     }
 
-    /** The module stops: all stop scripts run with {@code force}, whatever ran before. */
+    /**
+     * Adds the last scripts of a module that stops: all stop scripts run with {@code force},
+     * whatever ran before.
+     */
     private void end() {
         for (var family : Family.FINAL_FORCE_ORDER) {
             if (options.has(family)) {

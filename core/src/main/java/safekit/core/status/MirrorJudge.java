@@ -230,7 +230,7 @@ final class MirrorJudge {
                 : waiting(level);
     }
 
-    /** Both served, and were stopped before they heard each other again. */
+    /** Reports that both nodes served, and were stopped before they heard each other again. */
     private Matter twoVersions(Level level, List<String> nodes) {
         return seen.matter(
                 level,
@@ -253,7 +253,7 @@ final class MirrorJudge {
                         : "An administrator stopped it.";
     }
 
-    /** No node has data that counts, so a person must say where the right data is. */
+    /** Reports that no node was ever primary, so a person must say where the right data is. */
     private Matter first(Level level) {
         String right = "On the node that has the right data";
         List<Step> steps =

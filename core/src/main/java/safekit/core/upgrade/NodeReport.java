@@ -9,7 +9,7 @@ import safekit.core.config.module.service.Mode;
 import safekit.core.status.Condition;
 
 /**
- * What one node tells of its SafeKit.
+ * What one node reports for an upgrade: its versions of SafeKit, and its modules.
  *
  * @param silence why the node tells nothing; empty when it does
  * @param running the version that safeadmin has
@@ -49,7 +49,7 @@ public record NodeReport(
             return is(ModuleState.SECOND) && isMoving() ? condition.percent() : -1;
         }
 
-        /** Whether it soon has another state by itself. */
+        /** Whether the module will soon have another state by itself. */
         boolean isMoving() {
             return starts || condition.state().substate() == Substate.Transient;
         }
@@ -103,7 +103,7 @@ public record NodeReport(
         return !silence.isEmpty();
     }
 
-    /** Whether safeadmin has yet to restart. */
+    /** Whether safeadmin has yet to restart to run the installed version. */
     boolean isBehind() {
         return !isSilent() && !running.equals(installed);
     }

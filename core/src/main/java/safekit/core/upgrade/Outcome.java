@@ -8,7 +8,10 @@ import safekit.core.base.Substate;
 import safekit.core.config.module.service.Mode;
 import safekit.core.status.Condition;
 
-/** What the nodes will tell when a step of a plan has gone well. */
+/**
+ * Predicts what the nodes will report after a step of an upgrade has gone well, so that
+ * {@link Upgrade#plan} can list all steps in advance.
+ */
 final class Outcome {
     private Outcome() {}
 
@@ -65,7 +68,7 @@ final class Outcome {
                 false);
     }
 
-    /** A module that was on its way has come to its end. */
+    /** Predicts the state in which a module ends that is starting or changing its state. */
     private static NodeReport.Module settled(NodeReport.Module module, List<NodeReport> nodes) {
         ModuleState state = module.condition().state().state();
         if (!module.isMoving()) {
@@ -88,7 +91,7 @@ final class Outcome {
                 .anyMatch(each -> each.name().equals(module.name()) && each.serves());
     }
 
-    /** Who served alone is primary when the other node is up to date. */
+    /** Turns ALONE into PRIM for each mirror whose other node is up to date (SECOND). */
     private static List<NodeReport> paired(List<NodeReport> nodes) {
         return changed(
                 nodes,

@@ -6,7 +6,7 @@ import java.math.BigInteger;
 final class PackageVersion {
     private PackageVersion() {}
 
-    /** Less than zero when {@code one} is older. */
+    /** Compares two versions; the result is less than zero when {@code one} is older. */
     static int compare(String one, String other) {
         int i = 0;
         int j = 0;
@@ -40,7 +40,8 @@ final class PackageVersion {
     }
 
     /**
-     * A tilde comes before the end of the text, the end before letters, letters before the rest.
+     * Ranks a character for sorting: a tilde comes before the end of the text, the end before
+     * letters, letters before the rest.
      */
     private static int rank(String text, int at) {
         if (!isSign(text, at)) {

@@ -128,14 +128,14 @@ public sealed interface Step {
     enum Verdict {
         /** All nodes run the version that is installed. */
         WELL,
-        /** All nodes that answer do so. */
+        /** All nodes that answer run the version that is installed. */
         PARTLY,
         /** The next step is not taken, because of the harm that it would do. */
         REFUSED
     }
 
     /**
-     * Nothing more is done.
+     * Ends the plan: nothing more is done.
      *
      * @param text why, and what to type
      */

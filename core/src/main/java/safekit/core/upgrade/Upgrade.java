@@ -150,7 +150,7 @@ public final class Upgrade {
                 stuck.stream().map(NodeReport.Module::name).toList());
     }
 
-    /** Why no further node may restart now, even with the word that allows interruptions. */
+    /** Why no further node may restart now, even if the administrator allows interruptions. */
     private List<String> dangers(List<NodeReport> heard) {
         var found = new ArrayList<String>();
         for (NodeReport node : heard) {

@@ -21,7 +21,10 @@ import safekit.core.bytes.Writer;
 
 /** Writes and reads a state that users see as one byte. Only states that can occur have a code. */
 final class DisplayCodes {
-    /** The position in this list is sent: add new states at the end. */
+    /**
+     * The states in the order of their codes. The position in this list is sent: add new states at
+     * the end.
+     */
     private static final List<DisplayState> CODES =
             List.of(
                     new DisplayState(STOP, NotReady),

@@ -23,11 +23,11 @@ public final class FrameReader {
     private int from;
     private int to;
 
-    /** Reads the greeting first, which is protected by a checksum. */
+    /** Makes a reader that first expects the greeting, which is protected by a checksum. */
     public FrameReader() {}
 
     /**
-     * The greetings are over: says how frames are protected from now on.
+     * Sets how frames are protected once the greetings are over.
      *
      * @param fromNewer whether a newer version writes the frames
      */

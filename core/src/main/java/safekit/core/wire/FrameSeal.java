@@ -11,7 +11,7 @@ import safekit.core.bytes.Refused;
  * greetings, so a recorded stream is useless later. Not thread-safe.
  */
 public final class FrameSeal {
-    /** For a stream that is not encrypted. */
+    /** The seal of a stream that is not encrypted. */
     public static final FrameSeal NONE = new FrameSeal(null, null, 0, 0);
 
     private final @Nullable ClusterKey key;
@@ -30,7 +30,7 @@ public final class FrameSeal {
     }
 
     /**
-     * For the frames that the sender of this greeting writes.
+     * Makes the seal for the frames that the sender of this greeting writes.
      *
      * @param salt the random number of the side that called
      * @param answerSalt the random number of the side that answered

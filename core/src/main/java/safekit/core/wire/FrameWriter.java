@@ -21,10 +21,10 @@ public final class FrameWriter {
     private FrameSeal seal = FrameSeal.NONE;
     private int start;
 
-    /** Writes the greeting first, which is protected by a checksum. */
+    /** Makes a writer that begins with the greeting, which is protected by a checksum. */
     public FrameWriter() {}
 
-    /** The greetings are over: says how frames are protected from now on. */
+    /** Sets how frames are protected once the greetings are over. */
     public void protect(Protection agreed, FrameSeal frameSeal) {
         Check.that(
                 (agreed == Protection.SEALED) == (frameSeal != FrameSeal.NONE),

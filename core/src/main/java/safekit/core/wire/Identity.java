@@ -4,7 +4,8 @@ import safekit.core.bytes.Refusal;
 import safekit.core.bytes.Refused;
 
 /**
- * The node that receives messages, to be compared with their headers.
+ * Says which cluster, module and node this process belongs to. A sender writes that into each
+ * {@link Header}; a receiver compares headers with it and refuses foreign messages.
  *
  * @param cluster identifies the current cluster configuration, see {@link Header#clusterOf}
  * @param module the id of the module, 0 = the cluster itself

@@ -26,6 +26,8 @@ public final class KeyExchange {
     private final KeyPair pair;
 
     /**
+     * Begins an exchange with this node's keys.
+     *
      * @param pair a new pair of keys on the {@link #CURVE}, for one connection
      */
     public KeyExchange(KeyPair pair) {

@@ -1,6 +1,9 @@
 package safekit.core.wire;
 
-/** What a message is. The positions of the constants are sent: add new ones at the end. */
+/**
+ * The type of a message, which its {@link Header} names so that the receiver knows how to read the
+ * body. The positions of the constants are sent: add new ones at the end.
+ */
 public enum Kind {
     NONE,
     /** A heartbeat of a mirror module. */

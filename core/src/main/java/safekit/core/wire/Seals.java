@@ -10,7 +10,10 @@ import safekit.core.base.Check;
  * of those in which it reads. Without a key there are none. Not thread-safe.
  */
 public final class Seals {
-    /** Enough for 64 nodes that send two kinds of messages on several lans. */
+    /**
+     * The most sealers that are kept for reading: enough for 64 nodes that send two kinds of
+     * messages on several lans.
+     */
     private static final int READERS = 1024;
 
     private static final int WRITERS = 4096;
@@ -23,12 +26,12 @@ public final class Seals {
         this.key = key;
     }
 
-    /** For a cluster with this key: every message is encrypted. */
+    /** The seals of a cluster with this key: every message is encrypted. */
     public static Seals with(ClusterKey key) {
         return new Seals(key);
     }
 
-    /** For a cluster without a key: no message is encrypted. */
+    /** The seals of a cluster without a key: no message is encrypted. */
     public static Seals none() {
         return new Seals(null);
     }

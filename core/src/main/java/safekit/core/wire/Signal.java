@@ -6,7 +6,7 @@ import safekit.core.bytes.Bytes;
  * A small message on the stream that is neither a change, an acknowledgement nor a {@code Control}.
  */
 public sealed interface Signal {
-    /** The type of frame that carries it. */
+    /** The type of frame that carries this signal. */
     FrameType type();
 
     /**
@@ -121,7 +121,10 @@ public sealed interface Signal {
 
     /** A piece of a log or of a fine map, in the format of its file. */
     record ExtentsPart(Which which, int part, boolean last, Bytes content) implements Signal {
-        /** What is sent. The positions of the constants are sent too: add new ones at the end. */
+        /**
+         * Which log or map a piece belongs to. The positions of the constants are sent: add new
+         * ones at the end.
+         */
         public enum Which {
             /** What has changed since the two nodes parted. */
             CHANGES,

@@ -32,7 +32,7 @@ public final class TableCodec {
     /** The version since which nodes tell the state of their modules. */
     private static final int WITH_CONDITIONS = 3;
 
-    /** The version since which they tell the numbers of configurations. */
+    /** The version since which nodes tell the numbers of configurations. */
     private static final int WITH_EDITIONS = 4;
 
     private static final int CONDITION = 500;
@@ -58,7 +58,7 @@ public final class TableCodec {
     private static final int SETTING_NAME = 40;
     private static final int SETTING_VALUE = 200;
 
-    /** The end of the year 9999. */
+    /** The latest date that a table may have: the end of the year 9999. */
     private static final long LATEST = 253_402_300_799L;
 
     private TableCodec() {}

@@ -59,7 +59,10 @@ public record ClusterChange(
      */
     public record Takeover(String node, String address, String former) {}
 
-    /** The first such node; null when each address stays with its machine or is new. */
+    /**
+     * Finds the first node that gets the address of another staying node; null when each address
+     * stays with its machine or is new.
+     */
     public @Nullable Takeover takeover(ClusterConfig before, ClusterConfig next) {
         for (String node : next.nodes()) {
             String itself = staying.get(node);

@@ -14,10 +14,10 @@ import safekit.core.config.IpAddress;
  * Checks the rules of cluster.xml that concern more than one attribute (docs/manual/cluster.md).
  */
 final class ClusterRules {
-    /** A set of nodes has 64 bits, also on the wire. */
+    /** The most nodes of a cluster: a set of nodes has 64 bits, also on the wire. */
     private static final int NODES_MAX = 64;
 
-    /** The number of a lan is one byte on the wire. */
+    /** The most lans of a cluster: the number of a lan is one byte on the wire. */
     private static final int LANS_MAX = 255;
 
     private final ClusterConfig config;
@@ -157,8 +157,8 @@ final class ClusterRules {
     }
 
     /**
-     * All nodes of a lan need addresses of one family. Names are not checked: whoever looks them up
-     * takes an address of the right family.
+     * Checks that all nodes of a lan have addresses of one family, IPv4 or IPv6. Names are not
+     * checked: whoever looks them up takes an address of the right family.
      */
     private void families(Lan lan) {
         for (Node node : lan.nodes()) {

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
  * and of lists such as {@code -H "node1,node2"}, so not every character is allowed.
  */
 public final class Names {
-    /** The rule in words, for messages. */
+    /** Says in words which names are allowed, for messages. */
     public static final String EXPECTED = "letters, digits and . - _ : only, at most 63 characters";
 
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}._:-]{1,63}");

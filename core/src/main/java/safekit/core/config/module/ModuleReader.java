@@ -65,8 +65,8 @@ public final class ModuleReader {
     }
 
     /**
-     * The element {@code <safe>}. Macros that stand before it, as in some existing files, are moved
-     * into it.
+     * Finds the element {@code <safe>}, and reports what stands outside of it. Macros that stand
+     * before it, as in some existing files, are moved into it.
      */
     private @Nullable XmlElement safe(List<XmlElement> roots) {
         List<XmlElement> before = new ArrayList<>();
@@ -196,7 +196,10 @@ public final class ModuleReader {
                 reader.source());
     }
 
-    /** Some existing files have {@code hostname node1} where {@code node1} is meant. */
+    /**
+     * Removes the word {@code hostname} before a name: some existing files have {@code hostname
+     * node1} where {@code node1} is meant.
+     */
     private static String withoutHostname(String value) {
         String[] words = value.split("\\s+", 2);
         return words.length == 2 && words[0].equals("hostname") ? words[1] : value;

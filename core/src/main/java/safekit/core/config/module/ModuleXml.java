@@ -25,7 +25,10 @@ public final class ModuleXml {
         return XmlPrinter.print(tree(config));
     }
 
-    /** The same as a tree. Places are those of the file from which the configuration was read. */
+    /**
+     * Builds the content of safeconf.xml as a tree of elements. Places are those of the file from
+     * which the configuration was read.
+     */
     static XmlElement tree(ModuleConfig config) {
         XmlBuilder safe = new XmlBuilder("safe", config.source());
         for (Macro macro : config.macros()) {

@@ -53,7 +53,10 @@ public final class ElementReader {
         return value == null || value.isEmpty() ? fallback : value;
     }
 
-    /** The value. A missing attribute is an error, and an empty text takes its place. */
+    /**
+     * Reads an attribute that must have a value. A missing attribute is an error, and an empty text
+     * takes its place.
+     */
     public String required(String attribute) {
         String value = text(attribute, "");
         if (value.isEmpty()) {

@@ -9,7 +9,7 @@ final class XmlScanner {
     private final int[] lineStarts;
     private int offset;
 
-    /** The text must have only line feeds as ends of lines. */
+    /** Begins to scan a text, which must have only line feeds as ends of lines. */
     XmlScanner(String text) {
         this.text = text;
         this.lineStarts = lineStarts(text);

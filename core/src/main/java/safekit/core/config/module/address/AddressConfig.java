@@ -4,7 +4,10 @@ import safekit.core.config.HostAddress;
 import safekit.core.config.Word;
 import safekit.core.config.xml.Source;
 
-/** {@code <virtual_addr>}. If {@code netmaskLength} is -1, the netmask is that of the interface. */
+/**
+ * {@code <virtual_addr>}: one virtual address as the file configures it. If {@code netmaskLength}
+ * is -1, the netmask is that of the interface.
+ */
 public record AddressConfig(
         HostAddress address,
         Where where,

@@ -10,7 +10,10 @@ public record VirtualHost(List<Name> names, Source source) {
         names = List.copyOf(names);
     }
 
-    /** {@code <virtualhostname>}. A relative {@code envFile} is below SAFEUSERBIN. */
+    /**
+     * {@code <virtualhostname>}: one host name that applications see. A relative {@code envFile} is
+     * below SAFEUSERBIN.
+     */
     public record Name(String name, String envFile, When when, Source source) {}
 
     /** In which states applications see the virtual name. */

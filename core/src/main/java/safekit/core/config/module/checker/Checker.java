@@ -8,12 +8,12 @@ import safekit.core.config.xml.Source;
 
 /** One checker of {@code <check>} (docs/manual/checkers.md). */
 public sealed interface Checker {
-    /** The names of all elements. */
+    /** The names of the elements of all kinds of checker. */
     List<String> TAGS = List.of("tcp", "ping", "intf", "ip", "custom", "module", "splitbrain");
 
     /**
-     * The name of its element, which is also the class of its resource: {@code tcp}, {@code ping},
-     * ...
+     * The name of the checker's element, which is also the class of its resource: {@code tcp},
+     * {@code ping}, ...
      */
     String tag();
 

@@ -225,7 +225,10 @@ public final class CheckerReader {
         return to.required("port").isEmpty() ? 0 : to.integer("port", 0, 1, 65535);
     }
 
-    /** Null without an address. The times are read in any case, or they would count as unknown. */
+    /**
+     * Reads interval and timeout of {@code <to>} and returns the checker's target; null when there
+     * is no address. It reads both attributes even then, or they would be reported as unknown.
+     */
     private static @Nullable Target times(
             ElementReader to, @Nullable HostAddress address, int port) {
         Duration interval = to.duration("interval", DurationUnit.SECOND, 10);

@@ -41,7 +41,7 @@ public record ReplicatedDirectory(
         return directory + left;
     }
 
-    /** {@code <notreplicated>}. */
+    /** {@code <notreplicated>}: a part of the directory that is not replicated. */
     public sealed interface Exclusion {
         Source source();
     }

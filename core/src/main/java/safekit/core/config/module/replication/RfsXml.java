@@ -9,6 +9,7 @@ import safekit.core.config.xml.Source;
 import safekit.core.config.xml.XmlBuilder;
 import safekit.core.config.xml.XmlElement;
 
+/** Writes {@code <rfs>} with its replicated directories. */
 public final class RfsXml {
     private RfsXml() {}
 
