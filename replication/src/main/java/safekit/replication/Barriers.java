@@ -16,9 +16,10 @@ import safekit.replication.tree.Causes;
 import safekit.replication.tree.TreeAccess;
 
 /**
- * Brings everything up to some moment to the disk, and tells the automaton by an event when it is
- * there: drain, settle and checkpoint. When a disk cannot be synced, or a received operation cannot
- * be applied, the automaton is told that instead. Thread-safe.
+ * Syncs the disk when the automaton orders a drain, settle, capture or checkpoint, and answers with
+ * an event, so that the automaton knows that the changes up to then are durable. Each order first
+ * waits for the changes that it covers. When a disk cannot be synced, or a received operation
+ * cannot be applied, the automaton is told that instead. Thread-safe.
  */
 final class Barriers {
     private final Sender sender;
@@ -32,7 +33,7 @@ final class Barriers {
     /** How long to wait until the automaton has reacted to a failure. */
     private final long patienceNanos;
 
-    /** Guarded by the sender's lock. */
+    /** Which disks have which checkpoint; guarded by the sender's lock. */
     private final Checkpoints checkpoints = new Checkpoints();
 
     private long drainToken;
@@ -48,7 +49,7 @@ final class Barriers {
      *
      * @param causes says why something failed
      * @param slow where they wait and sync
-     * @param raise gives an event to the machine
+     * @param raise gives an event to the automaton
      */
     Barriers(
             Sender sender,
@@ -222,7 +223,10 @@ final class Barriers {
 
     // ---- checkpoints
 
-    /** Syncs both disks up to here. {@link Event.Checkpointed} tells the end. */
+    /**
+     * Puts a checkpoint into the stream, so that both nodes sync all changes before it to their
+     * disks. {@link Event.Checkpointed} tells the end.
+     */
     void checkpoint(long token) {
         Checkpoints.Wanted wanted = Checkpoints.wanted(sender, token);
         slow.execute(
@@ -249,8 +253,8 @@ final class Barriers {
     }
 
     /**
-     * The numbers in the stream that belong to a complete checkpoint. The caller holds the sender's
-     * lock.
+     * Forgets a complete checkpoint and all before it, and returns its numbers in the stream. The
+     * caller holds the sender's lock.
      */
     Iterable<Long> retire(long token) {
         return checkpoints.retire(token);

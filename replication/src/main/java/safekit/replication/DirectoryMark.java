@@ -16,7 +16,8 @@ import safekit.linux.sys.Memory;
 import safekit.linux.sys.Scratch;
 
 /**
- * An extended attribute of a replicated directory that says which data is in it.
+ * An extended attribute of a replicated directory that says which data is in it, by the anchor: a
+ * number that the tuple of that data carries too.
  *
  * @param anchor that of the tuple to which the data belongs
  * @param previous the one before, should the tuple not know the new one yet

@@ -22,7 +22,7 @@ public final class Inquiries {
     private final CopyEstimator estimate;
 
     /**
-     * Answers for one engine.
+     * Prepares to answer from these parts of one {@link ReplicationEngine}.
      *
      * @param verify asks the primary; why it cannot be asked, or empty
      */
@@ -41,7 +41,7 @@ public final class Inquiries {
         estimate = new CopyEstimator(tree, sender.extentSize());
     }
 
-    /** How far the reintegration is that this primary sends. */
+    /** The progress of the reintegration that this primary sends. */
     public CopyProgress progress() {
         return reintegration.progress();
     }

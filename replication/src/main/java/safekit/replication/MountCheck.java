@@ -26,7 +26,7 @@ final class MountCheck implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
 
     /**
-     * Begins to ask.
+     * Starts the thread that checks these mounts.
      *
      * @param interval between two rounds
      * @param patience how long an answer may take

@@ -85,7 +85,7 @@ public final class ReplicationEngine implements AutoCloseable {
     private volatile long following;
 
     /**
-     * Opens the replication port. Nothing is served or sent before the machine says so.
+     * Opens the replication port. Nothing is served or sent before the automaton says so.
      *
      * @param clock CLOCK_BOOTTIME in nanoseconds
      */
@@ -99,7 +99,7 @@ public final class ReplicationEngine implements AutoCloseable {
         this(settings, served.tree(), events, clock, report);
     }
 
-    /** The same for any tree, for tests. */
+    /** Opens the replication port for any tree, so that tests can pass their own. */
     ReplicationEngine(
             ReplicationSettings settings,
             TreeAccess tree,
@@ -177,7 +177,7 @@ public final class ReplicationEngine implements AutoCloseable {
         return meter.figures(System.nanoTime());
     }
 
-    /** Gives an event to the machine, with the time of now. */
+    /** Gives an event to the automaton, with the present time. */
     void raise(LongFunction<Event> event) {
         events.accept(event.apply(clock.getAsLong()));
     }
@@ -233,7 +233,8 @@ public final class ReplicationEngine implements AutoCloseable {
     }
 
     /**
-     * From now on first writes of extents are logged durably in this log.
+     * Switches to the extent log with this number: from now on the first write of each extent is
+     * logged there durably.
      *
      * @param own the durable tuple
      */
@@ -269,7 +270,8 @@ public final class ReplicationEngine implements AutoCloseable {
     }
 
     /**
-     * Sends our logs and accepts what is copied.
+     * Begins a reintegration as secondary: sends this node's logs to the primary, and accepts what
+     * it copies.
      *
      * @param order where the changes go that the sender never had; empty when it had them all
      */
@@ -280,7 +282,7 @@ public final class ReplicationEngine implements AutoCloseable {
         var keeper = new ArrayList<OverwriteListener>();
         log.act(sender, () -> keeper.add(keeper(order, own)));
         if (keeper.isEmpty()) {
-            return; // The machine was told and ends the session: nothing is overwritten unkept.
+            return; // The automaton was told and ends the session: nothing is overwritten unkept.
         }
         secondary.begin(session, true, keeper.getFirst());
         Link link = connection.current();
@@ -303,7 +305,7 @@ public final class ReplicationEngine implements AutoCloseable {
         return Quarantine.of(order.get(), tree, ours, settings.extentSize());
     }
 
-    /** After a swap: operations of the session go out from now on. */
+    /** Makes this node send the operations of the session from now on, after a swap. */
     public void lead(long session) {
         log.act(sender, log.fine()::end);
         following = 0;
@@ -320,7 +322,7 @@ public final class ReplicationEngine implements AutoCloseable {
                 });
     }
 
-    /** After a swap: operations of the session are received from now on. */
+    /** Makes this node receive the operations of the session from now on, after a swap. */
     public void follow(long session) {
         log.act(sender, log::follow);
         sender.locked(
@@ -338,7 +340,10 @@ public final class ReplicationEngine implements AutoCloseable {
         connection.move(next, timer);
     }
 
-    /** Takes other settings. A reintegration that runs keeps those that it began with. */
+    /**
+     * Applies new settings while the module runs. A reintegration that runs keeps those that it
+     * began with.
+     */
     public void tune(Tuning other) {
         sender.locked(
                 () -> {
@@ -382,7 +387,10 @@ public final class ReplicationEngine implements AutoCloseable {
         barriers.capture(token);
     }
 
-    /** Syncs both disks up to here. {@link Event.Checkpointed} tells the end. */
+    /**
+     * Makes both nodes sync all changes up to now to their disks. {@link Event.Checkpointed} tells
+     * the end.
+     */
     public void checkpoint(long token) {
         barriers.checkpoint(token);
     }

@@ -35,7 +35,7 @@
  *   <li>checkpoint: changes that are being made on the local disk; room for the times of what
  *       changed: an answer of the secondary, or the end of the session
  *   <li>settle: what was received before, and the local disk; after a failed operation the end of
- *       the session, by the machine that was told, within locktimeout, else SettleFailed
+ *       the session, by the automaton that was told, within locktimeout, else SettleFailed
  *   <li>the reading thread of a secondary with a full queue: the applying thread, a failure, the
  *       end of the session, close. The primary's locktimeout ends that session
  *   <li>a reintegration: logs of the receiver and a moment without changes within locktimeout; each

@@ -52,7 +52,10 @@ enum FileSystem {
                 : problemOfType(Memory.longAt(room));
     }
 
-    /** Says the same for a type as statfs(2) tells it. */
+    /**
+     * Says why files cannot be replicated on a file system of this type, as statfs(2) tells it;
+     * empty when they can.
+     */
     static String problemOfType(long type) {
         long magic = type & 0xFFFFFFFFL;
         List<FileSystem> found = Arrays.stream(values()).filter(one -> one.magic == magic).toList();

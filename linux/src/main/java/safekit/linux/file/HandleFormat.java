@@ -59,7 +59,7 @@ final class HandleFormat {
                         + " bytes, expected those of ext4, xfs, btrfs or tmpfs");
     }
 
-    /** Tells the room at this address to the kernel. */
+    /** Writes into the struct file_handle at this address how many bytes the kernel may fill. */
     static void prepare(long handle) {
         Memory.putInt(handle, MAXIMUM_BYTES - BYTES);
     }

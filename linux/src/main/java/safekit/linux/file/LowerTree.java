@@ -33,7 +33,7 @@ public final class LowerTree implements Closeable {
     private static final int PARENT = OpenFlags.PATH | OpenFlags.DIRECTORY | BASE;
     private static final int KEPT_DIRECTORIES = 64;
 
-    /** One of so many files that this process may have open is a directory that is kept open. */
+    /** Directories that are kept open use at most 1 / PART_KEPT of the limit of open files. */
     private static final int PART_KEPT = 32;
 
     // While a new file gets the inode number of a removed one, the kernel says ENOMEM where it
@@ -92,7 +92,7 @@ public final class LowerTree implements Closeable {
         }
     }
 
-    /** The directory itself. */
+    /** The id of the directory at the top of this tree. */
     public InodeId root() {
         return root;
     }
@@ -102,7 +102,7 @@ public final class LowerTree implements Closeable {
         return top;
     }
 
-    /** Opens a file by what it is, with the flags of open(2). */
+    /** Opens a file by its inode number and generation, with the flags of open(2). */
     public int open(long inode, long generation, int flags) {
         long handle = Scratch.mine().structure();
         format.write(handle, inode, generation);
@@ -167,7 +167,8 @@ public final class LowerTree implements Closeable {
     }
 
     /**
-     * As {@link #lookup(FileId, byte[], FileStatus)}, below the root; symlinks are not followed.
+     * Fills identity and attributes of the file at this path below the root; symlinks are not
+     * followed.
      */
     public int lookup(List<byte[]> path, FileStatus into) {
         int result = identify(top, into);
@@ -187,8 +188,8 @@ public final class LowerTree implements Closeable {
     }
 
     /**
-     * As {@link #openName(FileId, byte[], int, int)}, in a directory that is open already, as it is
-     * while somebody lists it.
+     * Opens the file of this name in a directory that is open already, as it is while somebody
+     * lists it.
      */
     public int openName(int directory, byte[] name, int flags) {
         return Files.open(directory, Scratch.mine().path(name), flags | BASE, 0);

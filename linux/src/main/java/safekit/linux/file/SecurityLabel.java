@@ -22,7 +22,10 @@ public record SecurityLabel(String text) {
     private static final Path FILE_SYSTEMS = Path.of("/proc/filesystems");
     private static final byte[] ATTRIBUTE = "security.selinux".getBytes(StandardCharsets.US_ASCII);
 
-    /** The types of new directories for which the policy has no rule, and so no service. */
+    /**
+     * The SELinux types of new directories for which the policy has no rule, so that no confined
+     * service may use them.
+     */
     private static final Set<String> NOBODYS = Set.of("default_t", "unlabeled_t", "file_t");
 
     /** The label of the directory at the top of this tree. */
@@ -41,8 +44,9 @@ public record SecurityLabel(String text) {
     }
 
     /**
-     * What mount(2) is told behind its other options. Empty without a label, and for one that is
-     * nobody's: then the mount has {@code fusefs_t}, which the policy opens to some services.
+     * The option that gives a mount this label, to be appended to the other options of mount(2).
+     * Empty without a label, and for one that is nobody's: then the mount has {@code fusefs_t},
+     * which the policy opens to some services.
      */
     public String mountOption() {
         // In quotes, because commas separate the categories of a label.

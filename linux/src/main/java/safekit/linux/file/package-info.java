@@ -3,7 +3,7 @@
  * descriptor that was opened before the mount, and is used by the FUSE server on the primary and by
  * the receiver of the replication on the secondary.
  *
- * <p>Files are named by {@link safekit.linux.file.FileId}; {@link safekit.linux.file.HandleFormat}
+ * <p>Files are named by {@link safekit.linux.file.InodeId}; {@link safekit.linux.file.HandleFormat}
  * makes the kernel's file handle from it, so a file need not stay open to be found again; {@code
  * OpenDirectories} keeps the few directories in which names were used last (docs/decisions/020).
  * {@link safekit.linux.file.FileStatus} holds attributes, {@link safekit.linux.file.LowerFile}

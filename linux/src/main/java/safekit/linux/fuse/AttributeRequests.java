@@ -120,8 +120,8 @@ final class AttributeRequests {
     }
 
     /**
-     * Whether the kernel only tells when the data were written: with writeback it does that after
-     * the data themselves.
+     * Whether the request only sets the modification time of an open file: with writeback the
+     * kernel sends such a request after the written data.
      */
     private static boolean isOwnTime(int valid) {
         return (valid & ~(LOCK_OWNER | CTIME)) == (MTIME | BY_HANDLE);

@@ -13,10 +13,13 @@ import safekit.linux.sys.Scratch;
  * inode, so the first opening decides. Thread-safe.
  */
 final class Backings {
-    /** _IOW(229, 1, struct fuse_backing_map {fd s32, flags u32, padding u64}). */
+    /**
+     * The ioctl that registers a backing file: _IOW(229, 1, struct fuse_backing_map {fd s32, flags
+     * u32, padding u64}).
+     */
     private static final long OPEN = 0x4010E501L;
 
-    /** _IOW(229, 2, uint32_t). */
+    /** The ioctl that releases a backing file: _IOW(229, 2, uint32_t). */
     private static final long CLOSE = 0x4004E502L;
 
     static final int NONE = 0;
@@ -40,7 +43,7 @@ final class Backings {
         device = descriptor;
     }
 
-    /** The kernel has said that it can do passthrough. */
+    /** Notes that the kernel can do passthrough. */
     void enable() {
         possible = true;
     }

@@ -10,33 +10,39 @@ import java.lang.foreign.MemorySegment;
 public final class Change {
     /** The kinds of changes. */
     public enum Kind {
-        /** {@code data} at {@code offset} of {@code file}. */
+        /** Writes {@code data} at {@code offset} of the file {@code inode}. */
         WRITE,
-        /** {@code file} gets the size {@code offset}. */
+        /** Gives the file {@code inode} the size {@code offset}. */
         TRUNCATE,
-        /** {@code mode} of fallocate(2) in {@code flags}, {@code offset}, {@code length}. */
+        /** Calls fallocate(2) with {@code offset}, {@code length} and the mode in {@code flags}. */
         ALLOCATE,
-        /** Attributes of {@code file}: {@code mask} says which. */
+        /** Sets attributes of the file {@code inode}: {@code mask} says which. */
         ATTRIBUTES,
         SET_XATTR,
         REMOVE_XATTR,
-        /** A regular file, directory, node or symlink {@code name} in {@code parent}. */
+        /**
+         * Makes a regular file {@code name} in {@code parentInode}; MKDIR, MKNOD and SYMLINK make a
+         * directory, node or symlink there.
+         */
         CREATE,
         MKDIR,
         MKNOD,
         SYMLINK,
-        /** A file without a name. */
+        /** Makes a file without a name. */
         TMPFILE,
-        /** {@code file} gets the further name {@code name} in {@code parent}. */
+        /** Gives the file {@code inode} the further name {@code name} in {@code parentInode}. */
         LINK,
         UNLINK,
         RMDIR,
         /**
-         * {@code name} in {@code parent} becomes {@code newName} in {@code newParent}; {@code
-         * flags} of renameat2(2). With RENAME_WHITEOUT (4) a new node has the old name afterwards.
+         * Renames {@code name} in {@code parentInode} to {@code newName} in {@code newParentInode},
+         * with the {@code flags} of renameat2(2). With RENAME_WHITEOUT (4) a new node has the old
+         * name afterwards.
          */
         RENAME,
-        /** fsync ({@code flags} 0) or fdatasync ({@code flags} 1) of {@code file}. */
+        /**
+         * Calls fsync ({@code flags} 0) or fdatasync ({@code flags} 1) for the file {@code inode}.
+         */
         SYNC
     }
 

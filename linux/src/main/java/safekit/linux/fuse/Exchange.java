@@ -27,8 +27,8 @@ final class Exchange {
     private static final int ALIGNMENT = 4096;
 
     /**
-     * Takes the reply to a change that is one of several in a request: only the last of them
-     * answers the kernel.
+     * A reply that sends nothing, for a change that is one of several in a request: only the last
+     * of them answers the kernel.
      */
     private static final Reply SILENT =
             new Reply() {
@@ -153,14 +153,14 @@ final class Exchange {
         return written;
     }
 
-    /** Tells the change what the file system made of it. */
+    /** Copies the file's identity and attributes from {@link #status} into the change. */
     void describe() {
         change.inode = status.inode;
         change.generation = status.generation;
         describeAttributes();
     }
 
-    /** Tells the change the attributes that the file has now. */
+    /** Copies the file's attributes from {@link #status} into the change. */
     void describeAttributes() {
         change.mode = status.mode;
         change.uid = status.uid;

@@ -12,7 +12,8 @@ import safekit.linux.sys.Scratch;
  */
 final class FreeSpace {
     /**
-     * Below this much free space it is short; much more than all workers write between two looks.
+     * Space counts as short below this many free bytes: much more than all workers write between
+     * two checks.
      */
     private static final long SHORT = 1L << 30;
 

@@ -34,8 +34,8 @@ public final class FuseMount implements Closeable {
     public static final String TYPE = "fuse.safekit";
 
     /**
-     * The names of our own extended attributes begin so. They exist below the mount only. Through
-     * the mount nobody sees or changes one, so none is ever replicated.
+     * The prefix of the names of our own extended attributes. They exist below the mount only.
+     * Through the mount nobody sees or changes one, so none is ever replicated.
      */
     public static final String OWN_ATTRIBUTES = "trusted.safekit.";
 

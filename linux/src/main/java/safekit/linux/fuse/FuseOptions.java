@@ -23,7 +23,7 @@ public record FuseOptions(
         Duration cacheTime,
         Duration requestTimeout,
         int maximumWrite) {
-    /** The kernel's own limit. */
+    /** The most bytes that the kernel puts into one write request. */
     public static final int LARGEST_WRITE = Exchange.MAXIMUM_WRITE;
 
     /** Write-through, with 8 workers. */

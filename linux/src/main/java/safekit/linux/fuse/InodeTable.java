@@ -20,8 +20,8 @@ final class InodeTable implements AutoCloseable {
     private static final int UNKNOWN = -1;
 
     /**
-     * An inode that was told this often is never forgotten, because its number can no longer be
-     * counted.
+     * An inode of which the kernel was told this many times is never forgotten, because its count
+     * cannot grow any more.
      */
     private static final int COUNTLESS = Integer.MAX_VALUE;
 
@@ -59,7 +59,7 @@ final class InodeTable implements AutoCloseable {
         return inode(slot) == 0 ? UNKNOWN : Memory.intAt(slot + GENERATION) & 0xffffffffL;
     }
 
-    /** Takes back so many of the times that the kernel was told of this inode. */
+    /** Lowers the count of how often the kernel was told of this inode; at 0 the table drops it. */
     void forget(long inode, long times) {
         Integer pin = unpinned(inode, times);
         if (pin != null) {

@@ -19,6 +19,8 @@ final class OpenFiles {
     private volatile int newest = Integer.MAX_VALUE;
 
     /**
+     * Begins with no open file.
+     *
      * @param limit how many files the process may have open
      */
     OpenFiles(long limit) {

@@ -27,7 +27,10 @@ final class PendingReply implements Reply {
         this.pool = pool;
     }
 
-    /** Copies the body at this address. */
+    /**
+     * Builds the answer from a header and a copy of the body at this address, and sends nothing
+     * yet.
+     */
     synchronized void prepare(Channel to, long newUnique, int errno, long body, int bodyBytes) {
         channel = to;
         unique = newUnique;

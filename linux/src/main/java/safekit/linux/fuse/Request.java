@@ -13,7 +13,10 @@ final class Request {
     private long address;
     private int length;
 
-    /** Begins with a new request. Its header must be complete and tell the length that was read. */
+    /**
+     * Points this reader at the request that was just read. Its header must be complete and tell
+     * the length that was read.
+     */
     void reset(long newAddress, int newLength) {
         address = newAddress;
         length = newLength;

@@ -20,7 +20,10 @@ import safekit.linux.sys.Scratch;
  * when somebody unmounts or aborts the mount.
  */
 final class Session {
-    /** _IOR(229, 0, uint32_t). */
+    /**
+     * The ioctl that joins a new descriptor of the device to this connection: _IOR(229, 0,
+     * uint32_t).
+     */
     private static final long CLONE = 0x8004E500L;
 
     private static final byte[] DEVICE = "/dev/fuse".getBytes(StandardCharsets.US_ASCII);

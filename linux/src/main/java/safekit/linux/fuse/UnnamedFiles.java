@@ -21,7 +21,7 @@ final class UnnamedFiles {
     private final Map<Long, Open> files = new HashMap<>();
     private volatile boolean any;
 
-    /** A file without a name was made, and is open. */
+    /** Notes that a file without a name was made, and is open. */
     synchronized void made(long inode, long generation) {
         var open = new Open(generation);
         open.times = 1;
@@ -29,7 +29,7 @@ final class UnnamedFiles {
         any = true;
     }
 
-    /** Counts an opening, if the file is one of these. */
+    /** Counts an opening, if the file was made without a name. */
     void opened(long inode) {
         if (any) {
             count(inode);

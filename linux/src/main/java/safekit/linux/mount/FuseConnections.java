@@ -46,7 +46,10 @@ public final class FuseConnections {
         return control != null && !control.options().contains("ro");
     }
 
-    /** Systemd mounts it at boot; in a container nobody does. */
+    /**
+     * Mounts the control file system of FUSE if it is missing: systemd mounts it at boot, but in a
+     * container nobody does.
+     */
     private static void mountControl() throws IOException {
         if (MountTable.read().top(CONTROL) == null) {
             MountCalls.mount("fusectl", CONTROL, "fusectl");

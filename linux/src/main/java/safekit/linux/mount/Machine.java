@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 import safekit.linux.sys.ProcFile;
 
 /**
- * What the mounts over replicated directories need of this machine.
+ * Checks whether this host has what the mounts over replicated directories need: a recent kernel,
+ * /dev/fuse, and a way to abort FUSE connections.
  *
  * @param kernel the release of the kernel, as {@code uname -r} prints it
  * @param fuse whether /dev/fuse can be opened
@@ -24,13 +25,13 @@ public record Machine(String kernel, boolean fuse, boolean control) {
     private static final Pattern RELEASE = Pattern.compile("(\\d{1,5})\\.(\\d{1,5})\\b.*");
 
     /**
-     * Something that is missing.
+     * A requirement that this host does not meet, in words for an administrator.
      *
      * @param hinders whether directories cannot be replicated without it
      */
     public record Lack(boolean hinders, String what, String why, String howToCorrect) {}
 
-    /** Asks this machine. Needs root. */
+    /** Reads this host's kernel release and tries its FUSE support. Needs root. */
     public static Machine read() throws IOException {
         boolean fuse = opens(Path.of("/dev/fuse"));
         return new Machine(
@@ -39,7 +40,7 @@ public record Machine(String kernel, boolean fuse, boolean control) {
                 fuse && FuseConnections.areControlled());
     }
 
-    /** Opening the device also loads the kernel's module. */
+    /** Whether the device can be opened; opening it also loads the kernel's module. */
     private static boolean opens(Path device) {
         try {
             FileChannel.open(device, StandardOpenOption.READ, StandardOpenOption.WRITE).close();
@@ -49,7 +50,7 @@ public record Machine(String kernel, boolean fuse, boolean control) {
         }
     }
 
-    /** What is missing here; empty when nothing is. */
+    /** The requirements that this host does not meet; empty when it meets all. */
     public List<Lack> lacks() {
         var lacks = new ArrayList<Lack>();
         if (isOld()) {
@@ -78,7 +79,7 @@ public record Machine(String kernel, boolean fuse, boolean control) {
         return lacks;
     }
 
-    /** A release without a number counts as new. */
+    /** Whether the kernel is older than 5.12; a release without a number counts as new. */
     private boolean isOld() {
         Matcher release = RELEASE.matcher(kernel);
         if (!release.matches()) {

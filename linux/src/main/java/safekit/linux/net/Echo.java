@@ -36,7 +36,7 @@ public final class Echo implements AutoCloseable {
     private static final ColdCall CLOSE = ColdCall.of("close", 1);
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /** What differs between the two versions. */
+    /** The numbers that differ between a ping over IPv4 and one over IPv6. */
     private enum Version {
         FOUR(2, 1, 8, 0),
         SIX(10, 58, 128, 129);
@@ -116,7 +116,7 @@ public final class Echo implements AutoCloseable {
         }
     }
 
-    /** struct sockaddr_in or sockaddr_in6. */
+    /** Builds the host's struct sockaddr_in or sockaddr_in6. */
     private MemorySegment address(InetAddress host) {
         byte[] bytes = host.getAddress();
         boolean six = host instanceof Inet6Address;

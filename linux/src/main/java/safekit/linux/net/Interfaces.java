@@ -31,7 +31,7 @@ public record Interfaces(List<Interface> all) {
         all = List.copyOf(all);
     }
 
-    /** Reads them from the kernel. */
+    /** Reads all interfaces and their addresses from the kernel. */
     public static Interfaces read() throws IOException {
         try (var netlink = Netlink.route()) {
             Map<Integer, List<InterfaceAddress>> addresses = new TreeMap<>();

@@ -45,7 +45,10 @@ final class NeighborFrame {
         return frame(own, address.getAddress(), ALL_NODES, message);
     }
 
-    /** The same advertisement to one neighbour only; see {@link ArpFrame#telling}. */
+    /**
+     * Builds the frame of {@link #announcement} for one neighbour only; see {@link
+     * ArpFrame#telling}.
+     */
     static byte[] telling(
             MacAddress own, MacAddress claimed, InetAddress address, MacAddress neighbour) {
         return PacketSocket.addressed(announcement(claimed, address), neighbour, own);

@@ -12,8 +12,8 @@ import safekit.linux.sys.CallFailed;
 import safekit.linux.sys.ColdCall;
 
 /**
- * A conversation with the kernel in the network namespace of the thread that opened it. One thread
- * at a time.
+ * A netlink socket, for requests to the kernel in the network namespace of the thread that opened
+ * it. One thread at a time.
  */
 final class Netlink implements AutoCloseable {
     static final int CREATE = 0x400;
@@ -51,17 +51,17 @@ final class Netlink implements AutoCloseable {
         descriptor = SOCKET.run(FAMILY, RAW_CLOSED_ON_EXEC, protocol);
     }
 
-    /** Opens a conversation about links, addresses and routes. */
+    /** Opens a socket for requests about links, addresses and routes. */
     static Netlink route() throws CallFailed {
         return new Netlink(ROUTE_PROTOCOL);
     }
 
-    /** Opens a conversation about the sockets of the namespace. */
+    /** Opens a socket for requests about the sockets of the namespace. */
     static Netlink socketDiagnostics() throws CallFailed {
         return new Netlink(SOCKET_DIAGNOSTICS_PROTOCOL);
     }
 
-    /** Opens a conversation about packet filters. */
+    /** Opens a socket for requests about packet filters. */
     static Netlink netfilter() throws CallFailed {
         return new Netlink(NETFILTER_PROTOCOL);
     }

@@ -4,8 +4,8 @@ import java.io.IOException;
 import safekit.linux.sys.CallFailed;
 
 /**
- * As long as this is open, the interface takes frames for any MAC address. The kernel ends that by
- * itself when this process dies. The thread that opened it must close it.
+ * Makes an interface take frames for any MAC address, until this object is closed. The kernel ends
+ * that by itself when this process dies. The thread that opened it must close it.
  */
 public final class Promiscuous implements AutoCloseable {
     private final PacketSocket socket;

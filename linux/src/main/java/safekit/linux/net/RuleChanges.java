@@ -21,7 +21,7 @@ public final class RuleChanges implements AutoCloseable {
         this.netlink = netlink;
     }
 
-    /** Opens a conversation with the kernel. */
+    /** Opens the netlink socket through which {@link #count} asks the kernel. */
     public static RuleChanges open() throws IOException {
         return new RuleChanges(Netlink.netfilter());
     }

@@ -112,7 +112,10 @@ final class SourceRoutes {
         }
     }
 
-    /** Adds the preferred copies that are missing. */
+    /**
+     * Gives each default or connected route of the interface a preferred copy with this source
+     * address, unless it has one.
+     */
     static void prefer(Interface link, InetAddress address) throws IOException {
         try (var netlink = Netlink.route()) {
             for (Route route : routes(netlink, link, address)) {
@@ -138,8 +141,8 @@ final class SourceRoutes {
     }
 
     /**
-     * Removes our copies, also those that have lost their source because somebody removed the
-     * address.
+     * Removes the copies of routes that {@link #prefer} added, also those that have lost their
+     * source because somebody removed the address.
      */
     static void restore(Interface link, InetAddress address) throws IOException {
         try (var netlink = Netlink.route()) {

@@ -30,7 +30,7 @@ public record VirtualAddress(
     /** Marks the addresses and routes that we set. */
     public static final int MARK = 0x5A;
 
-    /** The label of an IPv4 address that we set ends so. */
+    /** The suffix of the label of each IPv4 address that we set. */
     public static final String LABEL_SUFFIX = ":safe";
 
     private static final Path SETTINGS = Path.of("/proc/sys/net/ipv4/conf");

@@ -26,7 +26,10 @@ public final class OpenPaths {
                 .anyMatch(process -> leadsBelow(Path.of("/proc/" + process.id(), "cwd"), real));
     }
 
-    /** Whether the process has something open there; one that has just ended has not. */
+    /**
+     * Whether the process has something open at or below this directory; one that has just ended
+     * has not.
+     */
     private static boolean uses(long process, Path directory) {
         Path open = Path.of("/proc", Long.toString(process), "fd");
         try (DirectoryStream<Path> numbers = Files.newDirectoryStream(open)) {

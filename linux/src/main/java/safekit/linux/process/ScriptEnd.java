@@ -12,7 +12,7 @@ public sealed interface ScriptEnd {
     record TimedOut() implements ScriptEnd {}
 
     /**
-     * {@link RunningScript#kill} ended it with its process group.
+     * {@link RunningScript#kill} ended the script with its process group.
      *
      * @param byForce something of it was still there after the grace
      */

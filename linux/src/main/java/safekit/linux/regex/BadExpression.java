@@ -8,7 +8,7 @@ public final class BadExpression extends Exception {
         super(text);
     }
 
-    /** Why, in the words of regerror(3). */
+    /** Why the expression was refused, in the words of regerror(3). */
     public String text() {
         return String.valueOf(getMessage());
     }

@@ -108,7 +108,10 @@ public final class PosixExpression implements AutoCloseable {
         }
     }
 
-    /** Where the C library has no UTF-8 of its own, each byte is a character. */
+    /**
+     * Makes the locale for expressions: C.UTF-8, or where the C library lacks it C, in which each
+     * byte is a character.
+     */
     private static long locale() {
         try (Arena once = Arena.ofConfined()) {
             for (String name : new String[] {"C.UTF-8", "C"}) {

@@ -22,7 +22,10 @@ public final class Accounts {
         return name(GETGRGID, number);
     }
 
-    /** The answer lies in memory of the C library that the next call uses again. */
+    /**
+     * Looks up the name of a user or group; synchronized, because the answer lies in memory of the
+     * C library that the next call uses again.
+     */
     private static synchronized String name(MethodHandle find, int number) {
         long entry = Call.toAddress(find, Integer.toUnsignedLong(number));
         if (entry == 0) {

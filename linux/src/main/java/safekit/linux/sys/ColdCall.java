@@ -22,7 +22,9 @@ public final class ColdCall {
         return new ColdCall(name, arity);
     }
 
-    /** Calls it. Throws {@link CallFailed} when the result is -1. */
+    /**
+     * Calls the C function with these arguments. Throws {@link CallFailed} when the result is -1.
+     */
     public int run(long... arguments) throws CallFailed {
         if (arguments.length != arity) {
             throw new IllegalArgumentException(

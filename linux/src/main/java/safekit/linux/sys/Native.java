@@ -43,12 +43,12 @@ public final class Native {
         return LINKER.downcallHandle(address, shape, Linker.Option.captureCallState("errno"));
     }
 
-    /** The capture segment of this thread. */
+    /** The segment that receives errno for the calls of this thread. */
     public static MemorySegment capture() {
         return CAPTURE.get();
     }
 
-    /** A capture segment for a thread that keeps its own. */
+    /** Makes a segment that receives errno, for a thread that keeps its own. */
     public static MemorySegment newCapture() {
         return Arena.ofAuto().allocate(STATE);
     }

@@ -12,10 +12,10 @@ public final class Scratch {
     /** The longest path, with its closing NUL. */
     public static final int PATH_BYTES = 4096;
 
-    /** Room of {@link #structure}. */
+    /** The size of the memory at {@link #structure}. */
     public static final int STRUCTURE_BYTES = 512;
 
-    /** Room of {@link #value}: the largest extended attribute. */
+    /** The size of the memory at {@link #value}: that of the largest extended attribute. */
     public static final int VALUE_BYTES = 65536;
 
     private static final ThreadLocal<Scratch> MINE = ThreadLocal.withInitial(Scratch::new);

@@ -29,12 +29,12 @@ public final class ExtentFiles {
     /** Bytes by which a log grows. */
     private static final int PIECE = 64 << 10;
 
-    /** So many logs can begin on a full disk. */
+    /** How many spare files are kept, so that as many logs can begin on a full disk. */
     private static final int SPARES = 4;
 
     private static final List<LogRecord> EVERYTHING = List.of(new LogRecord.Everything());
 
-    /** The room that the word "everything" needs, at most. */
+    /** The most bytes needed to append the record that says "everything may differ". */
     private static final int LAST_WORD = 64;
 
     private static final int BATCH = (ExtentLog.BATCH_MAX - 64) / ExtentLog.FACT_MAX;
@@ -46,7 +46,7 @@ public final class ExtentFiles {
     private int sequence;
     private long end;
 
-    /** Bytes of the open log, written or not. */
+    /** The size of the open log's file, with the part that holds no records yet. */
     private long room;
 
     public ExtentFiles(Path directory, int extentSize) throws IOException {

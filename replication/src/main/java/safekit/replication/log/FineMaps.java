@@ -81,7 +81,10 @@ public final class FineMaps {
                 && own.logs().changes().size() <= FineMapFile.LOGS_MAX;
     }
 
-    /** Data and logs that the map refines; {@code without} is a log that is not among them. */
+    /**
+     * Names the data and the logs that the map refines: those of the tuple, except the log {@code
+     * without}.
+     */
     private static FineMapFile.Belonging belonging(Tuple own, int without) {
         var logs = new ArrayList<>(own.logs().changes());
         logs.remove(Integer.valueOf(without));

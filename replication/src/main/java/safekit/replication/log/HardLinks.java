@@ -14,11 +14,11 @@ import safekit.core.replication.FileId;
 import safekit.replication.tree.TreeAccess;
 
 /**
- * Finds all names of files that have several names, when one of these is in doubt. The logs say
- * that this one has changed, but not where the others are. Only all names together say which file
- * of the secondary is meant. The number of links of the file proves that no name is missing. One
- * object does one search. It looks at the names in doubt first, and at all other names only if some
- * are missing.
+ * Finds all names of a file that has several, when one of them is in doubt: it may mean another
+ * file on the other node. The logs say that this name has changed, but not where the others are.
+ * Only all names together say which file of the secondary is meant. The number of links of the file
+ * proves that no name is missing. One object does one search. It looks at the names in doubt first,
+ * and at all other names only if some are missing.
  */
 public final class HardLinks {
     /** So many names may be looked at while all changes wait. */
@@ -46,8 +46,8 @@ public final class HardLinks {
     }
 
     /**
-     * The files with several names of which one of these names, or one below them, is one, and
-     * these files when they have several.
+     * Finds all names of each file that has several and is in {@code changed}, or has a name at or
+     * below one in {@code doubtful}.
      *
      * @param most names that may be looked at
      * @return empty when not all names are found: some are not replicated, or there are too many

@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 import safekit.linux.fuse.Reply;
 
 /**
- * Collects answers to programs while a thread holds the lock, so that it can send them without the
- * lock. Each thread uses its object again and again, so that an answer allocates nothing. Not
- * thread-safe.
+ * Collects answers to programs while a thread holds the sender's lock, so that it can send them
+ * without the lock. Each thread uses its object again and again, so that an answer allocates
+ * nothing. Not thread-safe.
  */
 public final class Answers {
     private @Nullable Reply[] replies = new Reply[8];

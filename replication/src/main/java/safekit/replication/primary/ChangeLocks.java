@@ -8,9 +8,10 @@ import safekit.core.replication.FileId;
 import safekit.linux.fuse.Change;
 
 /**
- * Keeps the application's changes and a copy apart. While a copy reads a part of a file and sends
- * it, no change of that part begins. Otherwise older data could follow a newer write in the stream.
- * Guarded by the primary's lock.
+ * Makes the application's changes wait while a copy reads the same data or names, and the copy wait
+ * for changes under way. While a copy reads a part of a file and sends it, no change of that part
+ * begins. Otherwise older data could follow a newer write in the stream. Guarded by the primary's
+ * lock.
  */
 public final class ChangeLocks {
     /** A change that is being made. One object for each worker of the file system, reused. */
@@ -45,7 +46,7 @@ public final class ChangeLocks {
         private One() {}
     }
 
-    /** What a copy holds still: a part of a file, or all names. */
+    /** What must not change while a copy reads it: a part of a file, or all names. */
     public record Hold(@Nullable FileId file, long from, long to) {
         /** All names of all directories. */
         public static Hold names() {
@@ -73,7 +74,7 @@ public final class ChangeLocks {
         };
     }
 
-    /** The object of a worker's change. */
+    /** Returns the reused object that tracks this worker's change. */
     One of(Change change) {
         return ones.computeIfAbsent(change, _ -> new One());
     }
@@ -148,7 +149,7 @@ public final class ChangeLocks {
         return namesBegun;
     }
 
-    /** Whether the first so many changes that began have all ended. */
+    /** Whether the first {@code number} changes that began have all ended. */
     public boolean endedUpTo(long number) {
         for (One one : ones.values()) {
             if (one.active && one.number <= number) {

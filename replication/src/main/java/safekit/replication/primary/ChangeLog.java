@@ -61,13 +61,13 @@ public final class ChangeLog {
         tracker = new ExtentTracker(extentSize, ExtentFiles.FACTS_MAX, 0);
     }
 
-    /** Work with the files of the log. */
+    /** An action on the files of the log, for {@link #act}. */
     public interface Act {
         void run() throws IOException;
     }
 
     /**
-     * Does this work with the primary's lock. An error of the disk is not thrown: {@code failure}
+     * Runs the action with the primary's lock. An error of the disk is not thrown: {@code failure}
      * is told.
      */
     public void act(Sender sender, Act act) {
@@ -91,7 +91,10 @@ public final class ChangeLog {
         return fine;
     }
 
-    /** Whether a fact could not be made durable: changes wait until that is known durably. */
+    /**
+     * Whether a record could not be made durable: changes wait until the tuple on the disk says
+     * that the log is not complete.
+     */
     public boolean broken() {
         return failed && !degraded;
     }
@@ -229,8 +232,8 @@ public final class ChangeLog {
     }
 
     /**
-     * Adds records. All together may not be more than one log may have, because 24 full logs would
-     * not fit into the memory.
+     * Adds the records of {@code more} to {@code all}. All together may not be more than one log
+     * may have, because 24 full logs would not fit into the memory.
      */
     private static void add(Extents all, Extents more) {
         all.addAll(more);

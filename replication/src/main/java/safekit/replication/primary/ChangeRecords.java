@@ -78,7 +78,10 @@ final class ChangeRecords {
         }
     }
 
-    /** Adds where a file is that is about to move, because the other node may have it there. */
+    /**
+     * Adds a record of the old name of a file that is about to move, because the other node may
+     * have it there.
+     */
     private static void place(
             List<LogRecord> facts, FileId file, Entry from, ExtentTracker tracker) {
         if (!tracker.fresh(file) && !tracker.leadsTo(file)) {

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Knows which disks have which checkpoint. A checkpoint has a token of the automaton and a number
- * in the stream.
+ * Puts checkpoints into the stream on the primary, and counts the disks that have synced each: once
+ * both have, the logs from before it can be deleted. The automaton names a checkpoint by a token,
+ * the stream by a number.
  */
 public final class Checkpoints {
     /** Stands for no checkpoint. */
@@ -27,17 +28,17 @@ public final class Checkpoints {
             this.begun = begun;
         }
 
-        /** The session that it belongs to. */
+        /** The session in which the checkpoint was asked for. */
         public long session() {
             return session;
         }
 
-        /** Its number in the stream. */
+        /** The checkpoint's number in the stream. */
         public long number() {
             return number;
         }
 
-        /** The last operation before it. */
+        /** The number of the last operation before the checkpoint. */
         public long after() {
             return after;
         }
@@ -110,7 +111,10 @@ public final class Checkpoints {
         return token != null && both ? token : NONE;
     }
 
-    /** The numbers of this checkpoint in the stream. Forgets this checkpoint and all before it. */
+    /**
+     * Returns the numbers that this checkpoint has in the stream. Forgets this checkpoint and all
+     * before it.
+     */
     public List<Long> retire(long token) {
         var numbers = new ArrayList<Long>();
         tokens.forEach(

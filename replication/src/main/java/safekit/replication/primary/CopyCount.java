@@ -35,7 +35,7 @@ public final class CopyCount {
         filesDone++;
     }
 
-    /** The sums for the log. */
+    /** The totals of the reintegration, for the module's log. */
     public Report.Sent sent(boolean everything) {
         return new Report.Sent(bytes, files, compared, everything);
     }

@@ -17,12 +17,14 @@ import safekit.replication.stream.Encoding;
 import safekit.replication.tree.TreeAccess;
 
 /**
- * Knows for which files the secondary knows the primary's id, and introduces others. Usually a file
- * is introduced by its name, which means the same file on both nodes. During a reintegration it may
- * not, and then the secondary first makes the name mean this file. Guarded by the sender's lock.
+ * Remembers which files the secondary can find by the primary's ids, and introduces the others:
+ * tells the secondary which file an id means, because operations name files by these ids. Usually a
+ * file is introduced by its name, which means the same file on both nodes. During a reintegration
+ * it may not, and then the secondary first makes the name mean this file. Guarded by the sender's
+ * lock.
  */
 public final class KnownFiles {
-    /** Whether a file is known now. */
+    /** The result of trying to introduce a file to the secondary. */
     enum Way {
         KNOWN,
         /** The file has no name any more. */
@@ -34,10 +36,13 @@ public final class KnownFiles {
         NO_ROOM
     }
 
-    /** Operations for one listed name: a symbolic link itself, and its extended attributes. */
+    /**
+     * The most operations that follow a listing for one of its names: a symbolic link itself, and
+     * its extended attributes.
+     */
     public static final int FOR_LISTED = 2;
 
-    /** Operations that introduce one name, with its listing. */
+    /** The most operations needed to introduce one name, its listing included. */
     private static final int FOR_ONE = 1 + FOR_LISTED;
 
     private final Sender sender;
@@ -79,7 +84,7 @@ public final class KnownFiles {
         return everything;
     }
 
-    /** From now on all names mean the same on both nodes. */
+    /** Notes that all names mean the same files on both nodes from now on. */
     public void strict() {
         lenient = false;
         everything = false;
@@ -88,7 +93,9 @@ public final class KnownFiles {
         mixed.clear();
     }
 
-    /** Whether the receiver's tree is a mixture. */
+    /**
+     * Whether a reintegration is under way, so that the secondary's tree mixes old and new data.
+     */
     public boolean lenient() {
         return lenient;
     }
@@ -126,8 +133,8 @@ public final class KnownFiles {
     }
 
     /**
-     * The same as {@link #introduce}, but this never waits, so what it has looked up is still true
-     * when it is sent.
+     * Introduces a file and the directories on its path without ever waiting, so that what it has
+     * looked up is still true when it is sent.
      */
     Way introduceNow(FileId file) throws IOException {
         if (has(file)) {
@@ -175,7 +182,10 @@ public final class KnownFiles {
         return Way.KNOWN;
     }
 
-    /** The same, but this may wait for room. Call it only while no name can change. */
+    /**
+     * Introduces the file with this name as {@link #introduceNow(Entry)} does, but waits while too
+     * many operations are in flight. Call it only while no name can change.
+     */
     public void introduce(Entry entry) throws IOException {
         Way way = introduceNow(entry);
         while (way == Way.NO_ROOM && sender.awaitRoom(FOR_ONE)) {
@@ -206,7 +216,10 @@ public final class KnownFiles {
         }
     }
 
-    /** After a listing that held this name; whether the file was not known before. */
+    /**
+     * Notes that a listing has introduced this file, and sends the target and extended attributes
+     * of a symbolic link. Returns whether the secondary did not know the file before.
+     */
     public boolean ensured(Entry entry, TreeAccess.Node node) throws IOException {
         if (node.symlink()) {
             sender.internal(created(entry, node));
@@ -221,12 +234,15 @@ public final class KnownFiles {
         return files.add(node.id());
     }
 
-    /** Tells a directory whose names are on their way of those that come. */
+    /** Sets who is told of new names: the listing of the directory that is being sent. */
     public void lists(Consumer<Entry> now) {
         listing = now;
     }
 
-    /** Tells a directory's listing of a new name, which the secondary learns from the stream. */
+    /**
+     * Tells the listing that is being sent of a new name, which the secondary learns from the
+     * stream.
+     */
     void named(Entry entry) {
         listing.accept(entry);
     }

@@ -8,7 +8,9 @@ import safekit.core.replication.Outstanding;
 import safekit.linux.fuse.Reply;
 
 /**
- * Keeps the answers to programs until their changes may be answered. Guarded by the primary's lock.
+ * Holds back the reply to each change of a program until {@link Outstanding} releases it: in a
+ * pair, when this node has made the change and the secondary has confirmed it. Guarded by the
+ * primary's lock.
  */
 public final class OperationsInFlight {
     /** At most so many operations are in flight. */
@@ -45,7 +47,7 @@ public final class OperationsInFlight {
         outstanding.localDone(sequence);
     }
 
-    /** Takes the answers that may be sent now. */
+    /** Moves the replies that may be sent now into {@code answers}. */
     void collect(Answers answers) {
         long now = Outstanding.NONE;
         for (long sequence = outstanding.take();

@@ -42,7 +42,7 @@ public final class Primary {
     private boolean draining;
 
     /**
-     * Replicates nothing before {@link #sink} is mounted.
+     * Prepares the replication of changes, which begins when a mount uses {@link #sink}.
      *
      * @param diverged told when the secondary cannot be given what was done here
      */
@@ -160,7 +160,9 @@ public final class Primary {
         }
     }
 
-    /** Writes to the log what it lacks for the change. Returns false when it lacks nothing. */
+    /**
+     * Appends the records that the log lacks for the change. Returns false when it lacks nothing.
+     */
     private boolean logged(FileChange changed) throws IOException {
         List<LogRecord> missing = facts.missing(changed, log.tracker());
         if (missing.isEmpty() || log.degraded()) {
@@ -278,7 +280,10 @@ public final class Primary {
         }
     }
 
-    /** With {@code async="none"} fsync waits for the secondary's disk. */
+    /**
+     * Sends an fsync to the secondary under {@code async="none"}, so that it waits for that disk
+     * too.
+     */
     private void sync(ChangeLocks.One one, Change change) {
         if (sender.forwards() && !settings.acknowledgeOnReceipt()) {
             boolean known = sender.known.has(one.file);
@@ -404,7 +409,10 @@ public final class Primary {
         }
     }
 
-    /** Whether the operation is still to be answered by a rule. */
+    /**
+     * Whether the change's operation can still be confirmed: the rule has not been NOTHING since
+     * the change began.
+     */
     private boolean counts(ChangeLocks.One one) {
         return sender.flight().equals(one.flight) && sender.rule() != Outstanding.Rule.NOTHING;
     }

@@ -21,7 +21,10 @@ public final class RenameWatch {
         seen = false;
     }
 
-    /** Ends the watch. Returns whether no such name has changed. */
+    /**
+     * Ends the watch. Returns whether no directory or file with several names has gained or lost a
+     * name meanwhile.
+     */
     public boolean none() {
         boolean none = watched && !seen;
         watched = false;

@@ -91,8 +91,8 @@ public final class Sender {
     }
 
     /**
-     * Waits until something has changed. Returns false after the deadline, a time of
-     * System.nanoTime.
+     * Waits until {@link #changed} is signalled, for at most a second. Returns false after the
+     * deadline, a time of System.nanoTime.
      */
     // The callers loop: each looks at its own condition.
     @SuppressWarnings("WaitNotInLoop")
@@ -158,7 +158,10 @@ public final class Sender {
         return to != null && to.full();
     }
 
-    /** Whether a copy should wait, so that the application has half of the room for itself. */
+    /**
+     * Whether a copy should wait, so that half of the room for operations in flight stays free for
+     * the application.
+     */
     public boolean busy() {
         return congested() || !room(OperationsInFlight.CAPACITY / 2) || (forwards && linkBusy());
     }
@@ -171,7 +174,10 @@ public final class Sender {
         changed.signalAll();
     }
 
-    /** From now on every change is sent. Without a link, changes wait until the session is over. */
+    /**
+     * Begins a session: from now on every change is sent to the secondary. Without a link, changes
+     * wait until the session is over.
+     */
     public void open(
             long newSession, @Nullable Link to, boolean leniently, Consumer<FileId> newlyKnown) {
         if (rule() == Outstanding.Rule.NOTHING) {
@@ -187,8 +193,8 @@ public final class Sender {
     }
 
     /**
-     * From now on nothing is sent. Under the rule PAIRED nothing is answered until the rule
-     * changes.
+     * Ends the session: from now on nothing is sent to the secondary. Under the rule PAIRED nothing
+     * is answered until the rule changes.
      */
     public void close() {
         if (forwards) {
@@ -240,7 +246,10 @@ public final class Sender {
         }
     }
 
-    /** The same as {@link #travel} for a write, with the present time. */
+    /**
+     * Puts a write into the stream under the number that {@link #begin} gave, with the present
+     * time; {@link #flush} must follow.
+     */
     void travel(long sequence, FileId file, long offset, MemorySegment data, int length) {
         Link to = link;
         if (to != null) {
@@ -352,7 +361,7 @@ public final class Sender {
         flight.collect(into);
     }
 
-    /** How long changes waited that were sent. The caller holds the lock. */
+    /** The times from sending changes to answering them. The caller holds the lock. */
     Latencies latencies() {
         return latencies;
     }
@@ -366,7 +375,7 @@ public final class Sender {
         }
     }
 
-    /** How many files {@link #sendTimes} has to send, oldest first. */
+    /** How many files wait for {@link #sendTimes}, which sends the oldest first. */
     int untimed() {
         return forwards ? touched.size() : 0;
     }

@@ -129,7 +129,7 @@ public final class Translation {
         return change.kind == Change.Kind.RENAME && change.flags == EXCHANGE;
     }
 
-    /** Tells a listing that is being sent of a name that this change makes. */
+    /** Tells the directory listing that is being sent which names this change makes. */
     private void comes(FileChange changed) {
         switch (changed.change().kind) {
             case UNLINK, RMDIR -> {}

@@ -111,13 +111,13 @@ public final class QuarantineWriter {
         return contentBytes;
     }
 
-    /** Writes content, then these lines, which may name it. */
+    /** Appends content to the quarantine, then these lines, which may name it, to the manifest. */
     public void keep(ByteBuffer bytes, List<ManifestLine> facts) throws IOException {
         contentBytes = write(content, contentBytes, bytes);
         append(facts);
     }
 
-    /** Writes these lines. */
+    /** Appends these lines to the manifest. */
     public void append(List<ManifestLine> facts) throws IOException {
         var text = new StringBuilder();
         facts.forEach(fact -> text.append(fact.text()).append('\n'));

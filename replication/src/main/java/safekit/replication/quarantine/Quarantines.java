@@ -112,12 +112,12 @@ public record Quarantines(Path directory) {
         Files.delete(directory.resolve(id));
     }
 
-    /** A name of the quarantine's path for people: bytes that are not UTF-8 are replaced. */
+    /** The path of a saved file as text for people: bytes that are not UTF-8 are replaced. */
     public static String path(Manifest manifest, ManifestLine.Kept kept) {
         return path(manifest, kept.directory(), kept.path());
     }
 
-    /** The same for a name that came back. */
+    /** The path of a name that this node had removed and that came back, as text for people. */
     public static String path(Manifest manifest, ManifestLine.Removed name) {
         return path(manifest, name.directory(), name.path());
     }

@@ -16,7 +16,7 @@ final class BandwidthLimit {
     private long freeAt;
 
     /**
-     * Begins to count now.
+     * Makes a limit that counts from now.
      *
      * @param bytesPerSecond 0 = no limit
      * @param clock nanoseconds
@@ -27,7 +27,9 @@ final class BandwidthLimit {
         freeAt = clock.getAsLong();
     }
 
-    /** Counts these bytes. Returns the nanoseconds to wait before they are sent. */
+    /**
+     * Charges these bytes against the limit. Returns the nanoseconds to wait before they are sent.
+     */
     synchronized long reserve(long bytes) {
         if (bytesPerSecond == 0) {
             return 0;

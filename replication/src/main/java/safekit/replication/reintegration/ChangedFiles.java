@@ -24,7 +24,7 @@ import safekit.replication.tree.TreeAccess;
  */
 final class ChangedFiles {
     /**
-     * The sums.
+     * How many files and bytes a reintegration has to look at.
      *
      * @param everything whether the logs do not say what differs
      */
@@ -57,7 +57,10 @@ final class ChangedFiles {
         this.wanted = wanted;
     }
 
-    /** Counts. Files that are removed meanwhile do not count. */
+    /**
+     * Counts the files and bytes that these log records cover. Files that are removed meanwhile do
+     * not count.
+     */
     Sum sum(Extents changed) throws IOException {
         if (changed.everything()) {
             for (int root = 0; root < tree.directories(); root++) {

@@ -33,7 +33,7 @@ final class Copier implements AutoCloseable {
     private static final int NAMES = 16_384;
 
     /**
-     * While the files of so many parts of listings are still to be sent, no other part is listed.
+     * The most parts of directory listings whose files may wait to be sent; then listing pauses.
      */
     private static final int PARTS = 8;
 
@@ -95,7 +95,7 @@ final class Copier implements AutoCloseable {
         questions.answered(answer);
     }
 
-    /** The counts up to now. */
+    /** What this reintegration has sent and compared so far. */
     CopyCount count() {
         return files.count();
     }
@@ -255,7 +255,7 @@ final class Copier implements AutoCloseable {
         }
     }
 
-    /** Makes the names on the receiver those of a directory, part by part. */
+    /** Sends the listing of a directory part by part, so that the secondary gets the same names. */
     private final class Listings implements DirectoryListing.Parts {
         private final FileId directory;
         private int part;

@@ -5,7 +5,10 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.replication.Attributes;
 import safekit.core.replication.FileId;
 
-/** The work of a {@link Copier} that is not complete. Guarded by the sender's lock. */
+/**
+ * Holds the types that describe a {@link Copier}'s unfinished work: pieces for the readers, files
+ * being copied, and open comparisons. Guarded by the sender's lock.
+ */
 final class CopyWork {
     private CopyWork() {}
 
@@ -21,7 +24,7 @@ final class CopyWork {
 
     /** Work of several pieces, which readers share. */
     interface Work {
-        /** The next piece; null when all are begun. With the lock. */
+        /** The next piece; null when all are begun. The caller holds the sender's lock. */
         @Nullable Piece next() throws IOException;
     }
 

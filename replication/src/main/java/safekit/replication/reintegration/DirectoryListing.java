@@ -51,7 +51,7 @@ public final class DirectoryListing {
     /** Names that are still to be sent. Up to {@link #bound} none is missing. */
     private final TreeSet<Name> names = new TreeSet<>();
 
-    /** The last name up to which all are known; null when all are. */
+    /** The name up to which the directory has been read; null when it has been read to its end. */
     private @Nullable Name bound;
 
     private boolean filled;
@@ -112,7 +112,10 @@ public final class DirectoryListing {
         return !over;
     }
 
-    /** Reads names while others change them. */
+    /**
+     * Reads the next names of the directory without the lock, so the application may change them
+     * meanwhile.
+     */
     private void fill() throws IOException {
         Name from;
         sender.lock.lock();

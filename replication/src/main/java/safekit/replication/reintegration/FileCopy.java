@@ -22,9 +22,10 @@ import safekit.replication.tree.TreeAccess;
 import safekit.replication.tree.Xxh3;
 
 /**
- * Copies the data of files, zone by zone. A zone cannot change while it is read and sent. If the
- * secondary may have the data, its hashes are sent first, else the data itself. Holes are not read.
- * The attributes follow the last zone. The readers run this.
+ * Copies the data of files to the secondary, one zone (a range of bytes) at a time. A zone cannot
+ * change while it is read and sent. If the secondary may have the data, its hashes are sent first,
+ * else the data itself. Holes are not read. The attributes follow the last zone. The readers run
+ * this.
  */
 final class FileCopy {
     /**
@@ -102,7 +103,10 @@ final class FileCopy {
                 });
     }
 
-    /** The same for a file that cannot change now. The caller holds the lock. */
+    /**
+     * Gives the file on the secondary the size of {@code node} and queues its zones, for a file
+     * that cannot change now. The caller holds the lock.
+     */
     void begin(CopyWork.File file, TreeAccess.Node node, Zones zones) {
         file.size = node.size();
         sender.internal(
@@ -207,7 +211,7 @@ final class FileCopy {
         return Math.max(end[0], from);
     }
 
-    /** Asks whether a zone differs. */
+    /** Sends the hashes of a zone, so that the secondary says which blocks differ. */
     private void ask(CopyWork.File file, long offset, long length, int blockSize)
             throws IOException, Cancelled {
         readers.await(questions::room);
@@ -385,7 +389,9 @@ final class FileCopy {
         }
     }
 
-    /** With the lock. */
+    /**
+     * Sends the file's extended attributes, then its other attributes. The caller holds the lock.
+     */
     void attributes(TreeAccess.Node node, List<Operation.ExtendedAttribute> extended) {
         // Before the mode: an access list changes it.
         sender.internal(new Operation.Extended(node.id(), extended));

@@ -23,8 +23,8 @@ final class MovedFiles {
     private static final long WORTH = 1 << 20;
 
     /**
-     * At most so many are asked for, because for each one the secondary looks at all names of a
-     * directory.
+     * The secondary is asked about at most so many moved files, because for each one it looks at
+     * all names of a directory.
      */
     private static final int MOST = 256;
 

@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.wire.Signal;
 
 /**
- * Keeps the questions that the secondary has not answered yet. It must answer each within {@code
- * reitimeout}. Guarded by the sender's lock.
+ * Keeps the questions (comparisons and listings) that the secondary has not answered yet. It must
+ * answer each within {@code reitimeout}. Guarded by the sender's lock.
  */
 public final class OpenQuestions {
     private static final int WINDOW = 64;
 
-    /** Takes an answer. The lock is held. */
+    /** Handles the secondary's answer to one question. The lock is held. */
     public interface Answer {
         void come(Signal.Differences answer);
     }

@@ -48,15 +48,18 @@ public final class Pieces {
     }
 
     /**
-     * Reads and sends what the holds name. That cannot change meanwhile, but everything else goes
-     * on.
+     * Runs {@code reading} and then {@code sending}, while the application cannot change what the
+     * holds name. Everything else goes on.
      */
     public <T> void held(List<ChangeLocks.Hold> holds, Reading<T> reading, Sending<T> sending)
             throws IOException, Cancelled {
         held(holds, () -> {}, reading, sending);
     }
 
-    /** The same. {@code first} runs before it, with the lock. */
+    /**
+     * Runs {@code first} with the lock, then {@code reading} and {@code sending}, while the
+     * application cannot change what the holds name.
+     */
     public <T> void held(
             List<ChangeLocks.Hold> holds, Piece first, Reading<T> reading, Sending<T> sending)
             throws IOException, Cancelled {

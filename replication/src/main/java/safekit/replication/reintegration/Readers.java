@@ -24,7 +24,7 @@ public final class Readers implements AutoCloseable {
     private @Nullable IOException failure;
     private boolean cancelled;
 
-    /** Starts so many threads. */
+    /** Starts this number of reader threads. */
     Readers(Sender sender, Pieces pieces, int threads) {
         this.sender = sender;
         this.pieces = pieces;
@@ -34,7 +34,8 @@ public final class Readers implements AutoCloseable {
     }
 
     /**
-     * Adds work that completes something that has begun. The caller holds the lock. Never waits.
+     * Queues urgent work, which completes something that has begun. The caller holds the lock.
+     * Never waits.
      */
     void first(CopyWork.Work work) {
         urgent.add(work);
@@ -57,8 +58,8 @@ public final class Readers implements AutoCloseable {
     }
 
     /**
-     * Adds other work. The caller holds the lock, and asks {@link #waiting} first, because this
-     * never waits.
+     * Queues work that runs when no urgent work is left. The caller holds the lock, and asks {@link
+     * #waiting} first, because this never waits.
      */
     void add(CopyWork.Work work) {
         later.add(work);
@@ -87,13 +88,14 @@ public final class Readers implements AutoCloseable {
         pieces.alive(true);
     }
 
-    /** What is waited for. */
+    /** A condition for which {@link #await} waits. */
     public interface Condition {
         boolean holds() throws IOException;
     }
 
     /**
-     * Waits for the readers to get on; each of their own waits has an end. Without the lock.
+     * Waits until the condition holds, without a deadline, because each wait of the readers has
+     * one. The caller must not hold the lock.
      *
      * @param condition looked at with the lock
      */

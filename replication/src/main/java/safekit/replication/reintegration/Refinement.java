@@ -29,7 +29,7 @@ final class Refinement {
     private final boolean again;
 
     /**
-     * Uses this map.
+     * Prepares to choose parts by this fine map; without one, whole extents are chosen.
      *
      * @param receivers what the logs of the receiver name, in our ids
      * @param again whether the receiver may have some of it already: nothing is sent unseen

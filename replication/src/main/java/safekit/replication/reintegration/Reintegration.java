@@ -67,7 +67,7 @@ public final class Reintegration {
             new EnumMap<>(Signal.ExtentsPart.Which.class);
 
     /**
-     * Begins no reintegration yet.
+     * Prepares for reintegrations; {@link #start} begins one.
      *
      * @param raise takes {@link Event.Copied} when everything is on the receiver's disk
      */

@@ -19,9 +19,9 @@ import safekit.replication.tree.TreeAccess;
 import safekit.replication.tree.Xxh3;
 
 /**
- * Copies the files of a part of a directory. Each small file is one operation: with its data if the
- * secondary had to make the file, else with hashes. Large files are left to {@link FileCopy}. The
- * readers run this.
+ * Copies the files that one part of a directory listing names. Each small file is one operation:
+ * with its data if the secondary had to make the file, else with hashes. Large files are left to
+ * {@link FileCopy}. The readers run this.
  */
 final class SmallFiles {
     /** A file up to so many bytes is copied as a whole. */

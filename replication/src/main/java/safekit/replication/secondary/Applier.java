@@ -106,8 +106,8 @@ final class Applier {
     }
 
     /**
-     * Gives the files that were written their times, and closes them. This comes before every
-     * operation but writes and syncs.
+     * Sets the modification times of the files that were written, and closes them. This comes
+     * before every operation but writes and syncs.
      */
     void rest() throws IOException {
         written.rest();
@@ -123,7 +123,10 @@ final class Applier {
         copyApplier.copy(sender, offset, data);
     }
 
-    /** Applies any other operation but a sync. Returns the answer to the primary, or null. */
+    /**
+     * Applies an operation, except syncs and the data that {@link #write} and {@link #copy} take.
+     * Returns the answer to the primary, or null.
+     */
     @Nullable Signal apply(Operation operation, long sequence) throws IOException {
         return switch (operation) {
             case Operation.Compare c ->

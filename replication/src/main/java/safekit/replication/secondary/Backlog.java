@@ -22,7 +22,7 @@ final class Backlog {
 
     private boolean applying;
 
-    /** Whether too much waits. */
+    /** Whether more than {@link #MAX} bytes wait to be applied. */
     boolean crowded() {
         return crowded;
     }

@@ -17,7 +17,7 @@ final class Confirmations {
     private long confirmed;
 
     /**
-     * Begins as the process does.
+     * Begins with the {@code async} setting with which the process started.
      *
      * @param may whether the tuple of this node says that a crash loses what was only received
      */
@@ -50,7 +50,10 @@ final class Confirmations {
         return receiver.confirmed(onReceipt) != confirmed;
     }
 
-    /** Whether enough was applied to confirm it before the rest. */
+    /**
+     * Whether so many applied operations are unconfirmed that the secondary confirms them now,
+     * although more wait.
+     */
     boolean much(Receiver receiver) {
         return receiver.applied() - confirmed >= TOGETHER;
     }

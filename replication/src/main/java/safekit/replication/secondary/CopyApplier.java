@@ -39,7 +39,9 @@ final class CopyApplier {
     private final BlockHash hash = new Xxh3();
     private final ZeroBlocks zeros = new ZeroBlocks(hash);
 
-    /** The names of the directory that is being listed, behind those that were listed. */
+    /**
+     * This node's names in the directory that is being listed, from where the listing has got to.
+     */
     private @Nullable OwnNames own;
 
     private boolean allNames;

@@ -39,7 +39,7 @@ final class CopyTotals {
         }
     }
 
-    /** The sums up to now. */
+    /** The bytes, files and seconds of the reintegration so far. */
     Report.Statistics statistics() {
         double seconds = (System.nanoTime() - begun) / 1e9;
         return new Report.Statistics(bytes, whole + inPieces.size(), seconds);

@@ -27,7 +27,7 @@ final class FileTable {
         return own.equals(GONE);
     }
 
-    /** Whether a file here is meant by an id other than this one. */
+    /** Whether the file {@code here} is bound to an id of the primary other than {@code sender}. */
     boolean takenByAnother(FileId here, FileId sender) {
         return pairs.theirs(here).filter(bound -> !bound.equals(sender)).isPresent();
     }

@@ -59,7 +59,7 @@ public final class FoundDifferences {
         done(number, 0, 0, "the two nodes parted");
     }
 
-    /** What is known now, with the differences from this number on. */
+    /** What the verification has found so far, with the differences from this number on. */
     public synchronized Verification view(int from) {
         int first = Math.clamp(from, 0, differences.size());
         List<Difference> some = differences.subList(first, differences.size());

@@ -13,7 +13,7 @@ final class ManifestNames {
     private ManifestNames() {}
 
     /**
-     * The first line about a file.
+     * Makes the manifest's first line about a saved file.
      *
      * @param attributes those that it had before the reintegration
      * @param target of a symbolic link, else empty
@@ -34,7 +34,10 @@ final class ManifestNames {
                 target);
     }
 
-    /** The line about a name that the loser had removed. */
+    /**
+     * Makes the manifest's line about a name that this node had removed before it lost a split
+     * brain.
+     */
     static ManifestLine removed(Path path) {
         return new ManifestLine.Removed(path.root().generation(), below(path));
     }

@@ -51,7 +51,7 @@ public final class Quarantine implements OverwriteListener {
      */
     private final NamedPaths named = new NamedPaths();
 
-    /** For each file: whether it was below one of these paths when that was first asked. */
+    /** For each file: whether it was below a path in {@link #named} when that was first asked. */
     private final Map<FileId, Boolean> below = new HashMap<>();
 
     private final Set<FileId> made = new HashSet<>();

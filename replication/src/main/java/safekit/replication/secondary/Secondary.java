@@ -61,8 +61,8 @@ public final class Secondary {
     private boolean failed;
 
     /**
-     * Whether the session has ended after such a failure, perhaps before the automaton knew of it.
-     * Then {@link #settled} tells it.
+     * Whether the session has ended after an operation could not be applied, perhaps before the
+     * automaton knew of it. Then {@link #settled} tells it.
      */
     private boolean untold;
 
@@ -152,8 +152,8 @@ public final class Secondary {
     }
 
     /**
-     * Lets written files get their times after everything that was received. The caller holds the
-     * lock.
+     * Queues an item behind everything received that sets the modification times of the written
+     * files and closes them. The caller holds the lock.
      */
     private void rest() {
         QueuedFrame.Session now = session;
@@ -339,7 +339,10 @@ public final class Secondary {
         }
     }
 
-    /** Takes the next item, when the one before is done. */
+    /**
+     * Marks the item before as done, and waits for the next one of the backlog; null when the
+     * process ends.
+     */
     private @Nullable QueuedFrame next(@Nullable QueuedFrame before) {
         lock.lock();
         try {

@@ -42,7 +42,7 @@ final class TreeComparison {
         this.report = report;
     }
 
-    /** Compares names. Bit 0 is set when they differ. */
+    /** Compares the names of a directory with the primary's. Bit 0 is set when they differ. */
     BitSet names(Operation.VerifyNames v) {
         return tried(() -> compareNames(v), v.directory(), Optional.empty(), v.again());
     }
@@ -59,7 +59,7 @@ final class TreeComparison {
         BitSet differing() throws IOException;
     }
 
-    /** Compares. If that fails, it counts as a difference, and the replication goes on. */
+    /** Runs a comparison. If that fails, it counts as a difference, and the replication goes on. */
     private BitSet tried(
             Comparison comparison, FileId sendersDirectory, Optional<Name> name, boolean again) {
         try {

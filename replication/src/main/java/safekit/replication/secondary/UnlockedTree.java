@@ -25,13 +25,16 @@ import safekit.replication.tree.TreeAccess;
  * change and then set again. Used by the applying thread.
  */
 public final class UnlockedTree extends ForwardingTree {
-    /** At most so many files are told. */
+    /** At most so many files are reported to {@link #found}. */
     private static final int MOST_TOLD = 100;
 
     private final BiConsumer<FileId, Integer> found;
     private final Set<FileId> told = new HashSet<>();
 
-    /** {@code found} is told once of each file that has such flags, with the flags. */
+    /**
+     * Wraps a tree, and tells {@code found} once of each file whose flags forbid a change, with the
+     * flags.
+     */
     public UnlockedTree(TreeAccess below, BiConsumer<FileId, Integer> found) {
         super(below);
         this.found = found;

@@ -61,7 +61,7 @@ final class WrittenFiles {
         files.clear();
     }
 
-    /** Gives all files their times, and closes them. */
+    /** Sets the modification times of all open files, and closes them. */
     void rest() throws IOException {
         for (Iterator<Written> each = files.values().iterator(); each.hasNext(); ) {
             Written written = each.next();

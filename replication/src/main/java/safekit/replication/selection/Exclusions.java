@@ -22,8 +22,8 @@ public final class Exclusions {
     public static final Exclusions NONE = new Exclusions();
 
     /**
-     * The directory in the root that takes what was not replicated in a directory that goes; left
-     * out itself, as soon as anything is.
+     * The directory in the root to which unreplicated files are moved when they are in the way, as
+     * when their directory is removed; not replicated itself, as soon as anything is excluded.
      */
     static final Name KEPT = Name.of(".safekit-kept");
 
@@ -34,8 +34,8 @@ public final class Exclusions {
     private Exclusions() {}
 
     /**
-     * Reads the names of a directory in the configuration. Fails when the C library refuses an
-     * expression, and names it.
+     * Reads the {@code <notreplicated>} entries of a directory in the configuration. Fails when the
+     * C library refuses an expression, and names it.
      */
     public static Exclusions of(ReplicatedDirectory directory) throws IOException {
         if (directory.exclusions().isEmpty()) {
@@ -92,7 +92,9 @@ public final class Exclusions {
         return leavesOutItself(way, directory);
     }
 
-    /** Whether an entry is left out whose directory is not. */
+    /**
+     * Whether the rules leave out this entry itself, without regard to the directories above it.
+     */
     boolean leavesOutItself(byte[] way, boolean directory) {
         return named(way)
                 || foundBy(leftOut, way)
@@ -107,7 +109,7 @@ public final class Exclusions {
         return expressions.stream().anyMatch(expression -> expression.isFoundIn(way));
     }
 
-    /** Adds a name to the way of its directory. */
+    /** Appends a name to the path of its directory below the root. */
     static byte[] below(byte[] way, Name name) {
         byte[] last = name.bytes();
         if (way.length == 0) {
@@ -119,7 +121,7 @@ public final class Exclusions {
         return all;
     }
 
-    /** Joins these names to one way. */
+    /** Joins these names to a path below the root, separated by {@code /}. */
     static byte[] way(List<Name> names) {
         byte[] all = {};
         for (Name name : names) {

@@ -10,8 +10,8 @@ import safekit.core.replication.Name;
 import safekit.replication.tree.TreeAccess;
 
 /**
- * Finds what would be replicated at one place of a directory that moves, and not at the other. One
- * object serves for one walk.
+ * Finds the entries below a directory that would start or stop being replicated if the directory
+ * moved, because {@code <notreplicated>} matches paths. One object serves for one walk.
  */
 public final class MovedNames {
     private final TreeAccess tree;
@@ -19,8 +19,8 @@ public final class MovedNames {
     private final Consumer<Entry> differing;
 
     /**
-     * Walks through this tree. {@code differing} is told each entry that was found, but nothing
-     * below it.
+     * Prepares a walk through this tree. {@code differing} is told each entry that was found, but
+     * nothing below it.
      */
     public MovedNames(TreeAccess tree, Exclusions rules, Consumer<Entry> differing) {
         this.tree = tree;
@@ -29,8 +29,8 @@ public final class MovedNames {
     }
 
     /**
-     * Visits a directory that is replicated at both places. This is not recursive, because a tree
-     * may be very deep.
+     * Walks a directory that is replicated both at its path {@code before} the move and at its path
+     * {@code after}. This is not recursive, because a tree may be very deep.
      */
     public void visit(FileId directory, byte[] before, byte[] after) throws IOException {
         var directories = new ArrayDeque<Place>();
@@ -59,7 +59,7 @@ public final class MovedNames {
         }
     }
 
-    /** A directory and its two ways from the root. */
+    /** A directory, with its paths from the root before and after the move. */
     @SuppressWarnings("ArrayRecordComponent") // Two of them are never compared.
     private record Place(FileId directory, byte[] before, byte[] after) {}
 }

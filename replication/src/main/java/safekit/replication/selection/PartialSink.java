@@ -14,7 +14,7 @@ import safekit.replication.settings.Fatal;
 import safekit.replication.tree.TreeAccess;
 
 /**
- * Keeps changes of files that are not replicated from the replication. Refuses to move a file from
+ * Passes only the changes of replicated files on to the replication. Refuses to move a file from
  * the replicated part to the other one, or back. When a name that is not replicated changes in a
  * replicated directory, only the new time of the directory is replicated. For a replicated file all
  * this costs one look into a table.
@@ -39,11 +39,11 @@ final class PartialSink implements ChangeSink {
         ACROSS
     }
 
-    /** What one thread of the file system is doing. */
+    /** The state of one FUSE thread's current change: whether it bypasses the replication. */
     private static final class Passing {
         boolean passes;
 
-        /** The change of the directory's time, which follows. */
+        /** The reused change that replicates a directory's new time afterwards. */
         final Change time = new Change();
     }
 
@@ -54,7 +54,7 @@ final class PartialSink implements ChangeSink {
     private final Exclusions rules;
     private final int directory;
 
-    /** Stands before this sink, in this replicated directory. */
+    /** Filters the changes of this replicated directory before they reach {@code replicated}. */
     PartialSink(ChangeSink replicated, VisibleTree tree, Exclusions rules, int directory) {
         this.replicated = replicated;
         this.tree = tree;
@@ -170,7 +170,10 @@ final class PartialSink implements ChangeSink {
         return way;
     }
 
-    /** Which part a file or directory belongs to after the move, with everything in it. */
+    /**
+     * Whether a move stays among the replicated files, stays among the local ones, or takes the
+     * file or something below it across.
+     */
     private Way moved(Entry from, Entry to, TreeAccess.Node node) throws IOException {
         boolean before = local.isLocal(from, node.directory());
         if (before != local.isLocal(to, node.directory())) {

@@ -210,7 +210,9 @@ final class VisibleTree extends ForwardingTree {
         }
     }
 
-    /** The way of an entry from the root. Its directory has a name, because it was found by one. */
+    /**
+     * The path of an entry from the root. Its directory has a name, because it was found by one.
+     */
     byte[] way(Entry entry) throws IOException {
         Path parent =
                 below.path(entry.parent())

@@ -23,7 +23,7 @@ public record CopyProgress(
     /** A small file costs about as much as so many bytes. */
     private static final long FILE_COST = 64 << 10;
 
-    /** A copy that did less than this in that time says nothing of how fast a large one is. */
+    /** A copy that did less work than this, in bytes, says nothing of how fast a large one is. */
     private static final long TELLING = 64 << 20;
 
     private static double work(long files, long bytes) {

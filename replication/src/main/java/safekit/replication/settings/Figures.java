@@ -19,6 +19,6 @@ public record Figures(
         long answered,
         long median,
         long slow) {
-    /** Nothing happened. */
+    /** The figures of an interval in which nothing travelled. */
     public static final Figures NONE = new Figures(0, 0, 0, 0, 0, 0, 0);
 }

@@ -25,7 +25,7 @@ public record Verification(
 
     /** How far a verification is. */
     public enum Phase {
-        /** None was asked for. */
+        /** No verification was asked for. */
         NONE,
         RUNNING,
         DONE

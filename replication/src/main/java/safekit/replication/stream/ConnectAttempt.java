@@ -24,7 +24,7 @@ public final class ConnectAttempt {
     private boolean told;
 
     /**
-     * Begins a call. Exactly one of the first two is told its end.
+     * Begins an attempt. Exactly one of {@code connected} and {@code failed} is told its end.
      *
      * @param notes what went wrong and changes nothing
      */
@@ -44,12 +44,12 @@ public final class ConnectAttempt {
         return socket;
     }
 
-    /** Called when a connection is greeted. With the last one the call has succeeded. */
+    /** Called when a connection is greeted. With the last one the attempt has succeeded. */
     void greeted(Greeting greeting, ScheduledFuture<?> deadline) throws IOException, Refused {
         waiting.add(greeting, deadline).filter(_ -> tell()).ifPresent(connected);
     }
 
-    /** Called when one connection has failed. Then the whole call fails. */
+    /** Called when one connection has failed. Then the whole attempt fails. */
     void fail(String why) {
         if (tell()) {
             close();
@@ -64,8 +64,8 @@ public final class ConnectAttempt {
     }
 
     /**
-     * Gives the call up and closes its sockets, so that the other node does not get anything of it
-     * later.
+     * Gives the attempt up and closes its sockets, so that the other node does not get anything of
+     * it later.
      */
     public synchronized void abandon() {
         abandoned = true;

@@ -99,7 +99,7 @@ public final class Connection {
         this.packet = Math.min(PACKET_MAX, settings.packetBytes());
     }
 
-    /** From now on frames of this session are taken; with 0 none. */
+    /** Sets the session whose frames are accepted from now on; with 0 none are. */
     public void session(long id) {
         session = id;
     }

@@ -62,17 +62,23 @@ public final class Encoding {
         return little(CopyCodec.HEADER + length).position(CopyCodec.HEADER);
     }
 
-    /** The same in a buffer that {@link #copyRoom(int)} gave for as much or more. */
+    /**
+     * Prepares a used buffer for another operation that copies data; {@link #copyRoom(int)} must
+     * have given it for as much or more.
+     */
     public static ByteBuffer copyRoom(ByteBuffer used, int length) {
         return used.clear().limit(CopyCodec.HEADER + length).position(CopyCodec.HEADER);
     }
 
-    /** How much data was put into the room. */
+    /** How much data the caller has put into a buffer of {@link #copyRoom(int)}. */
     public static int copyLength(ByteBuffer room) {
         return room.position() - CopyCodec.HEADER;
     }
 
-    /** The data in the room as an operation. */
+    /**
+     * Writes the header before the data in a buffer of {@link #copyRoom(int)}, which makes it an
+     * operation.
+     */
     public static ByteBuffer copy(ByteBuffer room, FileId file, long offset) {
         int length = copyLength(room);
         room.flip();

@@ -158,7 +158,8 @@ public final class Endpoint {
     }
 
     /**
-     * Calls the peer, each connection on a thread of its own; exactly one of the two is told.
+     * Calls the peer, each connection on a thread of its own; exactly one of {@code connected} and
+     * {@code failed} is told the end.
      *
      * @return to abandon it
      */

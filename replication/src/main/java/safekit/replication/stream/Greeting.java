@@ -179,7 +179,9 @@ public final class Greeting {
         return lane;
     }
 
-    /** The same greeting for a whole stream, which goes over this channel. */
+    /**
+     * Makes this greeting stand for the whole stream, which goes over this channel, and returns it.
+     */
     Greeting over(ByteChannel all) {
         channel = all;
         return this;

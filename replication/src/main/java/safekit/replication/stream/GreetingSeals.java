@@ -28,7 +28,7 @@ public final class GreetingSeals {
         writing = toRead();
     }
 
-    /** Seals for the same process with other settings. */
+    /** Makes seals with other settings that go on with this process's sequence numbers. */
     GreetingSeals by(ReplicationSettings next) {
         return new GreetingSeals(next, sequence);
     }
@@ -47,7 +47,7 @@ public final class GreetingSeals {
         return header;
     }
 
-    /** Opens the greetings of the other node on one connection. */
+    /** Makes the seals with which one connection opens the other node's greetings. */
     Seals toRead() {
         ClusterKey key = settings.key();
         return key == null ? Seals.none() : Seals.with(key);

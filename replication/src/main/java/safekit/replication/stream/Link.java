@@ -135,8 +135,8 @@ public final class Link {
     }
 
     /**
-     * The same as {@link #put}, but this thread sends the frame now. The caller must not hold a
-     * lock that others need.
+     * Queues a frame as {@link #put} does, and sends it now on this thread. The caller must not
+     * hold a lock that others need.
      */
     public void send(FrameType type, long session, long sequence, ByteBuffer payload) {
         if (!finishing) {
@@ -150,17 +150,25 @@ public final class Link {
         return outbox;
     }
 
-    /** Whether whoever can wait should wait for {@link User#roomMade}. */
+    /**
+     * Whether the queue is full, so that callers who can wait should wait for {@link
+     * User#roomMade}.
+     */
     public boolean full() {
         return outbox.full();
     }
 
-    /** Whether so much waits that more should only come from who must not wait. */
+    /**
+     * Whether the queue is so long that a copy should wait and leave the rest to the application.
+     */
     public boolean busy() {
         return outbox.busy();
     }
 
-    /** Nanoseconds of System.nanoTime since the last write did not get on; 0 = none waits. */
+    /**
+     * For how many nanoseconds the write to the socket has made no progress, at this time of
+     * System.nanoTime; 0 when no write waits.
+     */
     public long stuckFor(long nanoTime) {
         long since = writingSince;
         return since == 0 ? 0 : nanoTime - since;
@@ -235,8 +243,8 @@ public final class Link {
     }
 
     /**
-     * Puts what was read behind the beginning of an incomplete frame, and makes room for the whole
-     * frame.
+     * Appends what was read to the incomplete frame in the input buffer, and makes room for the
+     * whole frame.
      */
     private void keep(ByteBuffer more) {
         int left = in.remaining();

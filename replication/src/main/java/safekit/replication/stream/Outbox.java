@@ -60,7 +60,7 @@ public final class Outbox {
         this.packet = packet;
     }
 
-    /** Puts a payload; operations must be numbered without a gap. */
+    /** Queues a payload; operations must be numbered without a gap. */
     public synchronized void put(FrameType type, long session, long sequence, ByteBuffer payload) {
         if (!closed) {
             int bytes = payload.remaining();
@@ -69,7 +69,7 @@ public final class Outbox {
         }
     }
 
-    /** Puts a write; its data are copied. */
+    /** Queues a write; its data are copied. */
     public synchronized void write(
             long session,
             long sequence,
@@ -92,7 +92,7 @@ public final class Outbox {
         grown(bytes);
     }
 
-    /** Puts an acknowledgement. */
+    /** Queues an acknowledgement. */
     public synchronized void acknowledge(long session, long received, long applied) {
         if (!closed) {
             ByteBuffer out = room(FrameType.ACK, session, 0, ACK_BYTES);
@@ -184,12 +184,12 @@ public final class Outbox {
         return queued;
     }
 
-    /** Whether so much waits that nobody who can wait should put more. */
+    /** Whether the queue is full, so that callers who can wait should add nothing. */
     boolean full() {
         return queued > ROOM;
     }
 
-    /** Whether so much waits that only the application should put more. */
+    /** Whether the queue is so long that only the application's changes should be added. */
     boolean busy() {
         return queued > BUSY;
     }

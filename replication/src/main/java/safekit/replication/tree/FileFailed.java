@@ -19,12 +19,12 @@ public final class FileFailed extends IOException {
     private final String reason;
     private final int errno;
 
-    /** Made after a system call has failed with this error. */
+    /** Describes a system call that has failed with this error. */
     FileFailed(@Nullable Object where, String act, int errno) {
         this(where, (act.isEmpty() ? "" : act + ": ") + CallFailed.text(errno), errno, null);
     }
 
-    /** Made when a name is not as it should be. */
+    /** Describes a name that is not as it should be. */
     public FileFailed(Entry where, String reason) {
         this(where, reason, 0, null);
     }
@@ -37,7 +37,7 @@ public final class FileFailed extends IOException {
         this.errno = errno;
     }
 
-    /** The same failure, with the file. */
+    /** Returns this failure with the file added, unless it names a file or name already. */
     FileFailed at(FileId file) {
         return where == null ? new FileFailed(file, reason, errno, this) : this;
     }

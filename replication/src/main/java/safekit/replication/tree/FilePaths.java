@@ -129,7 +129,10 @@ public final class FilePaths {
         return way;
     }
 
-    /** Looks at directories and the file itself only. Not recursive: a tree may be very deep. */
+    /**
+     * Searches for the file below one root, looking at directories and the file itself only. Not
+     * recursive: a tree may be very deep.
+     */
     private static Optional<Path> search(TreeAccess tree, FileId root, FileId wanted)
             throws IOException {
         var directories = new ArrayDeque<Step>();

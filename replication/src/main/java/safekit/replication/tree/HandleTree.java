@@ -108,7 +108,10 @@ public final class HandleTree implements TreeAccess {
         return result;
     }
 
-    /** The same for a file that only the caller knows. */
+    /**
+     * Returns the result of a system call, or fails with its error without naming a file, which
+     * only the caller knows.
+     */
     static long checkAct(long result, String act) throws IOException {
         if (result == -Errno.ENOENT || result == -Errno.ESTALE) {
             throw new NoSuchFileException(act);

@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.replication.Name;
 
 /**
- * Selects the first names behind a given one from many names in any order. It never holds more than
- * twice as many as are wanted.
+ * Picks the next page of a sorted directory listing from names that come in any order: the smallest
+ * ones after a given name. It never holds more than twice as many as are wanted, so a large
+ * directory need not fit into memory.
  */
 final class NameSelection {
     private final @Nullable Name beyond;
@@ -16,7 +17,7 @@ final class NameSelection {
     private @Nullable Name bound;
 
     /**
-     * Selects names.
+     * Prepares to select at most {@code most} names.
      *
      * @param beyond names up to this one are not wanted; null = all are
      */

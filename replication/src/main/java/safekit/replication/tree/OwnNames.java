@@ -30,7 +30,7 @@ public final class OwnNames {
         return directory.equals(other);
     }
 
-    /** Takes the next name up to this one; null when there is none. */
+    /** Takes the next name unless it sorts after {@code last}; null when there is no such name. */
     public @Nullable Name upTo(@Nullable Name last) throws IOException {
         while (ahead.isEmpty() && more) {
             TreeAccess.Names next = tree.list(directory, end, most);

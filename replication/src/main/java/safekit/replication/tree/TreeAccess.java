@@ -79,7 +79,7 @@ public interface TreeAccess {
     /** The id of a file that the file system names by inode number and generation. */
     FileId id(int directory, long inode, long generation);
 
-    /** The file itself. */
+    /** Reads the file's present attributes. */
     Node stat(FileId file) throws IOException;
 
     /** The file when it is still there and has a name. */
@@ -93,7 +93,8 @@ public interface TreeAccess {
     }
 
     /**
-     * What a name means, empty when nothing has it, or when the parent is no directory any more.
+     * Finds the file that has this name; empty when none has it, or when the parent is no directory
+     * any more.
      */
     Optional<Node> lookup(FileId parent, Name name) throws IOException;
 
@@ -105,10 +106,13 @@ public interface TreeAccess {
      */
     record Names(List<Name> names, @Nullable Name end) {}
 
-    /** The first names behind a given one, or from the beginning: at most so many. */
+    /**
+     * Lists at most {@code most} names of a directory in order, after {@code beyond} or from the
+     * beginning.
+     */
     Names list(FileId directory, @Nullable Name beyond, int most) throws IOException;
 
-    /** Told of a name; whether more are wanted. */
+    /** Is told each name of a directory, and returns whether it wants more. */
     interface Visit {
         boolean name(Name name) throws IOException;
     }
@@ -141,19 +145,22 @@ public interface TreeAccess {
         /** All extended attributes but ours. */
         List<Operation.ExtendedAttribute> extended() throws IOException;
 
-        /** Makes the extended attributes these; ours stay. */
+        /** Replaces the extended attributes with these; SafeKit's own stay. */
         void replaceExtended(List<Operation.ExtendedAttribute> all) throws IOException;
 
         /** Sets what the mask names, as {@link TreeAccess#setAttributes}. */
         void setAttributes(int mask, Attributes attributes, Moment accessed) throws IOException;
 
-        /** Where data begin, here or behind; {@link Long#MAX_VALUE} when there are none. */
+        /**
+         * The first offset with data at or after {@code from}; {@link Long#MAX_VALUE} when there is
+         * none.
+         */
         long data(long from) throws IOException;
 
-        /** Where the data end that are here; the end of the file is a hole. */
+        /** The offset of the first hole at or after {@code from}; the end of the file is a hole. */
         long hole(long from) throws IOException;
 
-        /** Makes this a hole; the size stays. */
+        /** Makes this range a hole; the size stays. */
         void punch(long offset, long length) throws IOException;
 
         @Override
@@ -181,16 +188,16 @@ public interface TreeAccess {
     /** Sets the size. */
     void truncate(FileId file, long size) throws IOException;
 
-    /** A new file of the type in the mode, with owner, permissions and modification time. */
+    /** Makes a file of the type in the mode, with owner, permissions and modification time. */
     Node create(Entry at, Attributes attributes, long device, Bytes target) throws IOException;
 
     /**
-     * The same as {@link #create}, but only the owner of this process may use the file until it
+     * Makes a file as {@link #create} does, but only the owner of this process may use it until it
      * gets its attributes.
      */
     Node make(Entry at, int mode, long device, Bytes target) throws IOException;
 
-    /** A new regular file without a name in the file system of this directory. */
+    /** Makes a regular file without a name in the file system of this directory. */
     Unnamed createUnnamed(FileId directory, Attributes attributes) throws IOException;
 
     /** Gives a file one more name. */
@@ -221,7 +228,7 @@ public interface TreeAccess {
     /** All extended attributes but ours. */
     List<Operation.ExtendedAttribute> extended(FileId file) throws IOException;
 
-    /** Makes the extended attributes these; ours stay. */
+    /** Replaces the file's extended attributes with these; SafeKit's own stay. */
     void replaceExtended(FileId file, List<Operation.ExtendedAttribute> all) throws IOException;
 
     /** fsync(2) or fdatasync(2). */

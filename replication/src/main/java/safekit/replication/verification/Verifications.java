@@ -28,7 +28,7 @@ public final class Verifications {
     private final Report report;
     private final FoundDifferences found = new FoundDifferences();
 
-    /** Guarded by the sender's lock. */
+    /** The verification that runs on this primary, or null; guarded by the sender's lock. */
     private @Nullable Verifier running;
 
     public Verifications(

@@ -125,7 +125,10 @@ final class Verifier {
         }
     }
 
-    /** With the lock. */
+    /**
+     * Sends a range of a directory's names for the secondary to compare; its answer sets {@code
+     * differs}. The caller holds the lock.
+     */
     private void names(
             FileId directory,
             List<Optional<Name>> range,
