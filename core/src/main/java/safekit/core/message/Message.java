@@ -102,8 +102,8 @@ public enum Message {
             "reintegre",
             "Copied <bytes> bytes, <files> files, <seconds> sec, <rate> KB/sec"),
     /**
-     * A reintegration has ended; the policy is {@code synchronize}, {@code full} or
-     * {@code external}.
+     * A reintegration has ended; the policy is {@code synchronize}, {@code full} or {@code
+     * external}.
      */
     REINTEGRATION_ENDED(547, E, "rfsplug", "Reintegration ended (<policy>)"),
     UPTODATE(548, E, "rfsplug", "Uptodate replicated file system"),
@@ -123,8 +123,8 @@ public enum Message {
 
     SCRIPT_FAILED(900, E, "userplug", "Script <script> exited with <code>"),
     /**
-     * A stop script took longer than the attribute {@code nicestoptimeout} or
-     * {@code forcestoptimeout} allows.
+     * A stop script took longer than the attribute {@code nicestoptimeout} or {@code
+     * forcestoptimeout} allows.
      */
     SCRIPT_KILLED(901, E, "userplug", "Script <script> killed after <seconds> s (<attribute>)"),
     /** A replicated directory failed its check; the reason names the directory. */

@@ -86,9 +86,9 @@ public final class ExtentTracker {
     }
 
     /**
-     * Notes that a file was made under this name, or without a name. It is
-     * {@linkplain #fresh(FileId) fresh} if the current log leads to it. This is called after the
-     * change and looks at the log of now, because a checkpoint may have begun meanwhile.
+     * Notes that a file was made under this name, or without a name. It is {@linkplain
+     * #fresh(FileId) fresh} if the current log leads to it. This is called after the change and
+     * looks at the log of now, because a checkpoint may have begun meanwhile.
      */
     public void made(FileId file, Optional<Entry> as) {
         boolean found = as.isEmpty() || covers(new LogRecord.NameOf(as.get()));

@@ -9,8 +9,8 @@ import safekit.core.config.module.service.Mode;
 import safekit.core.status.Condition;
 
 /**
- * Predicts what the nodes will report after a step of an upgrade has gone well, so that
- * {@link Upgrade#plan} can list all steps in advance.
+ * Predicts what the nodes will report after a step of an upgrade has gone well, so that {@link
+ * Upgrade#plan} can list all steps in advance.
  */
 final class Outcome {
     private Outcome() {}

@@ -5,9 +5,9 @@ import java.nio.charset.StandardCharsets;
 import safekit.core.bytes.Writer;
 
 /**
- * Names the messages that share one encryption key: {@link Sealer} derives that key from the
- * {@link ClusterKey} and these fields. Two senders never have the same scope, nor has one sender at
- * two times. So no key is ever used twice with the same nonce.
+ * Names the messages that share one encryption key: {@link Sealer} derives that key from the {@link
+ * ClusterKey} and these fields. Two senders never have the same scope, nor has one sender at two
+ * times. So no key is ever used twice with the same nonce.
  *
  * @param salt for a stream the nonce of the side that called, 0 for datagrams
  * @param answerSalt for a stream the nonce of the side that answered, 0 for datagrams
