@@ -78,6 +78,6 @@ class SlowJoinTest {
     void the_log_says_why_a_copy_broke_off() {
         receiverHearsBegin();
         assertThat(Mirror.step(receiver, new Event.StreamDown(2, "reset")).effects().toString())
-                .contains("The copy from node0 broke off: the stream ended: reset");
+                .contains("The copy from node1 broke off: the stream ended: reset");
     }
 }
