@@ -6,9 +6,11 @@ SIDE_BY_SIDE := JAVA_HOME=$(JDK25) mvn -B -T2 -Dtest.processes=3
 SIM := $(JDK25)/bin/java -XX:+UseSerialGC -cp core/target/classes:sim/target/classes safekit.sim.Main
 
 BENCH := $(JDK25)/bin/java --enable-native-access=safekit.lab -p lab/target/classes:bench/target/classes \
-    -m safekit.bench/safekit.bench.run.Main
+    $(if $(BEFORE),-Dsafekit.before=target/before/target/safekit) -m safekit.bench/safekit.bench.run.Main
 BUILT := target/safekit/Application_Modules/demo/notes.safe
 ROUNDS := 100
+# Puts the sources of an earlier commit into target/before.
+checkout = rm -rf target/before && git clone -q . target/before && git -C target/before checkout -q $(1)
 # Java compiles for speed here, as it does in use.
 LONG_LAB := mvn -B -pl lab test -Pacceptance -Dlab.java.options=
 
@@ -27,7 +29,7 @@ help:
 	@echo "make try-packages  installs, upgrades and removes them on two hosts with systemd"
 	@echo "make lab      acceptance tests on lab hosts: TEST=MirrorTest for one class, SEED and ACTS for AdministratorTest"
 	@echo "make demo     a failover on two hosts, then a farm of three: ARGS=--exit to end by itself"
-	@echo "make bench    figures and their baselines: AREA=failover, farm, footprint, replication, resync, sim; QUICK=1"
+	@echo "make bench    figures and their baselines: AREA=failover, farm, footprint, replication, resync, sim; QUICK=1, BEFORE=commit"
 	@echo "make soak     what CI runs small at its full size, hours: SEEDS=200000 DAYS=500 ROUNDS=100 OPERATIONS=1000000"
 	@echo "make days     days of a random administrator, a part of soak: DAYS=500 from SEED=1 on PAIRS=10, or ONLY=7,9"
 	@echo "make sim      simulation: SEEDS=100000, or SEED=7 to replay one with its trace, STEPS=3,8 of it"
@@ -74,9 +76,7 @@ try-packages: packages
 	packaging/packages
 	cmp target/packages/SHA256SUMS target/first-build
 	packaging/prepare try-packages
-	rm -rf target/before
-	git clone -q . target/before
-	git -C target/before checkout -q $(or $(BEFORE),HEAD~1)
+	$(call checkout,$(or $(BEFORE),HEAD~1))
 	target/before/packaging/packages
 	packaging/try-packages target/before/target/packages/*.deb target/packages/*.deb
 
@@ -101,6 +101,7 @@ bench:
 	$(MVN) compile -pl bench -am
 	$(BENCH) "$(AREA)" --check
 	$(MAKE) $(BUILT)
+	$(if $(BEFORE),$(call checkout,$(BEFORE)) && target/before/packaging/dist)
 	$(BENCH) "$(AREA)" $(if $(QUICK),--quick) $(if $(ONLY),--only=$(ONLY))
 
 soak: prepare-test $(BUILT)

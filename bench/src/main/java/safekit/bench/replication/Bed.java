@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import safekit.bench.figures.Report;
 import safekit.bench.inside.Inside;
 import safekit.bench.job.Damage;
@@ -15,13 +16,15 @@ import safekit.lab.product.Pair;
 /**
  * All directories that are compared. They exist at the same time on the same disk: a plain one, one
  * below a native passthrough file system, three below our file system on a lone node, and
- * replicated ones with either kind of acknowledgement.
+ * replicated ones with either kind of acknowledgement. The property `safekit.before` may name the
+ * dist tree of an earlier release, which then gets directories too.
  */
 final class Bed {
     private static final Duration MOUNTED = Duration.ofSeconds(20);
     private static final Duration FILLED = Duration.ofMinutes(10);
     private static final int FIRST_NUMBER = 2;
     private static final String RECEIPT = "async='second'";
+    private static final String BOTH_DISKS = "async='none'";
     private static final String COLLECTED = RECEIPT + " writeback='on'";
 
     /** A directory with many files, below the directory of the module that runs alone. */
@@ -47,22 +50,46 @@ final class Bed {
             targets.add(new Target(Target.NATIVE, disk.resolve("native")));
         }
         targets.add(untracked(host));
-        var alone = new Mirror(pair, Target.ALONE, FIRST_NUMBER, RECEIPT);
+        Release today = Release.of(pair);
+        var alone = new Mirror(today, Target.ALONE, nextNumber(), RECEIPT);
         List<String> line = Inside.worker(host, Damage.class);
         line.addAll(List.of("names", alone.directory().resolve(NAMES).toString(), "" + names));
         host.exec(FILLED, line.toArray(String[]::new)).orThrow();
         add(alone.alone());
-        add(new Mirror(pair, Target.SECOND, FIRST_NUMBER + 1, RECEIPT).alone().joined());
-        add(new Mirror(pair, Target.NONE, FIRST_NUMBER + 2, "async='none'").alone().joined());
-        add(new Mirror(pair, Target.WRITEBACK, FIRST_NUMBER + 3, COLLECTED).alone().joined());
+        addPairs(today, name -> name);
+        String earlier = System.getProperty("safekit.before", "");
+        if (!earlier.isEmpty()) {
+            addEarlier(Release.beside(pair, Path.of(earlier).toAbsolutePath()));
+        }
         if (Gluster.mount(pair, report)) {
             targets.add(new Target(Target.GLUSTER, disk.resolve("gluster/mount")));
         }
     }
 
+    /** Adds modules of an earlier release that are configured as those of today. */
+    private void addEarlier(Release earlier) {
+        add(new Mirror(earlier, Target.before(Target.ALONE), nextNumber(), RECEIPT).alone());
+        addPairs(earlier, Target::before);
+    }
+
+    private void addPairs(Release release, UnaryOperator<String> named) {
+        addPair(release, named.apply(Target.SECOND), RECEIPT);
+        addPair(release, named.apply(Target.NONE), BOTH_DISKS);
+        addPair(release, named.apply(Target.WRITEBACK), COLLECTED);
+    }
+
+    private void addPair(Release release, String name, String rfs) {
+        add(new Mirror(release, name, nextNumber(), rfs).alone().joined());
+    }
+
+    /** The ports of a module follow from its number, so no two modules share one. */
+    private int nextNumber() {
+        return FIRST_NUMBER + mirrors.size();
+    }
+
     /** The nodes on which this module runs. */
     List<Node> nodes(Mirror mirror) {
-        return mirror.name().equals(Target.ALONE) ? List.of(pair.node1()) : pair.nodes();
+        return mirror.name().startsWith(Target.ALONE) ? List.of(pair.node1()) : pair.nodes();
     }
 
     private void add(Mirror mirror) {

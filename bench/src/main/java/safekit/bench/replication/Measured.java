@@ -18,6 +18,10 @@ final class Measured {
                     List.of(Target.UNTRACKED, Target.NATIVE),
                     List.of(Target.ALONE, Target.NATIVE),
                     List.of(Target.ALONE, Target.UNTRACKED),
+                    List.of(Target.ALONE, Target.before(Target.ALONE)),
+                    List.of(Target.SECOND, Target.before(Target.SECOND)),
+                    List.of(Target.NONE, Target.before(Target.NONE)),
+                    List.of(Target.WRITEBACK, Target.before(Target.WRITEBACK)),
                     List.of(Target.SECOND, Target.GLUSTER),
                     List.of(Target.NONE, Target.GLUSTER),
                     List.of(Target.WRITEBACK, Target.GLUSTER));

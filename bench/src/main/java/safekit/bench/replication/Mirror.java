@@ -21,6 +21,7 @@ public final class Mirror {
     private static final Duration TRANSITION = Duration.ofMinutes(10);
     private static final String MAIN = "safekit.node.module.Main";
 
+    private final Release release;
     private final Pair pair;
     private final String name;
 
@@ -28,12 +29,13 @@ public final class Mirror {
      * Installs and configures the module with these attributes of {@code <rfs>}, and does not start
      * it.
      */
-    public Mirror(Pair pair, String name, int number, String rfs) {
-        this.pair = pair;
+    public Mirror(Release release, String name, int number, String rfs) {
+        this.release = release;
+        this.pair = release.pair();
         this.name = name;
         for (Node node : pair.nodes()) {
             order(node, "module", "install", "-m", name, "-M", "" + number, "mirror.safe");
-            Path module = node.safe().resolve("modules").resolve(name);
+            Path module = release.safe(node).resolve("modules").resolve(name);
             for (String script : List.of("config", "prestart", "start_prim", "stop_prim")) {
                 write(node.host(), module.resolve("bin").resolve(script), "#!/bin/sh\nexit 0\n");
             }
@@ -82,12 +84,12 @@ public final class Mirror {
 
     /** The state as `<STATE> <Substate>`. */
     public String state(Node node) {
-        return node.safekit("get", "-m", name, "-r", "state.local").out().strip();
+        return release.safekit(node, "get", "-m", name, "-r", "state.local").out().strip();
     }
 
     /** The verbose log. */
     public List<String> log(Node node) {
-        Outcome log = node.safekit("log", "-m", name, "-s", "100000", "-A");
+        Outcome log = release.safekit(node, "log", "-m", name, "-s", "100000", "-A");
         return log.out().lines().toList();
     }
 
@@ -127,8 +129,8 @@ public final class Mirror {
                 .formatted(rfs, directory());
     }
 
-    private static void order(Node node, String... words) {
-        node.safekit(words).orThrow();
+    private void order(Node node, String... words) {
+        release.safekit(node, words).orThrow();
     }
 
     private static void write(LabHost host, Path file, String text) {

@@ -26,4 +26,9 @@ record Target(String name, Path directory) {
 
     /** A GlusterFS volume with a replica on node2. */
     static final String GLUSTER = "gluster";
+
+    /** The name of the same target in an earlier release. */
+    static String before(String name) {
+        return name + "_before";
+    }
 }

@@ -10,6 +10,7 @@ import safekit.bench.job.Scale;
 import safekit.bench.job.Turns;
 import safekit.bench.replication.Mirror;
 import safekit.bench.replication.Peaks;
+import safekit.bench.replication.Release;
 import safekit.lab.host.LabHost;
 import safekit.lab.host.Lan;
 import safekit.lab.host.Outcome;
@@ -32,7 +33,7 @@ final class Field {
 
     Field(Pair pair) {
         this.pair = pair;
-        this.mirror = new Mirror(pair, "resync", 2, "async='second'");
+        this.mirror = new Mirror(Release.of(pair), "resync", 2, "async='second'");
     }
 
     Node other(Node node) {
