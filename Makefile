@@ -9,12 +9,13 @@ BENCH := $(JDK25)/bin/java --enable-native-access=safekit.lab -p lab/target/clas
     $(if $(BEFORE),-Dsafekit.before=target/before/target/safekit) -m safekit.bench/safekit.bench.run.Main
 BUILT := target/safekit/Application_Modules/demo/notes.safe
 ROUNDS := 100
+FIRST_RELEASE := 8d86165
 # Puts the sources of an earlier commit into target/before.
 checkout = rm -rf target/before && git clone -q . target/before && git -C target/before checkout -q $(1)
 # Java compiles for speed here, as it does in use.
 LONG_LAB := mvn -B -pl lab test -Pacceptance -Dlab.java.options=
 
-.PHONY: help test prepare-demo prepare-test prepare-packages unit check formatted lint format sim dist packages check-packages test-packages try-packages lab demo bench soak days classes clean
+.PHONY: help test prepare-demo prepare-test prepare-packages unit check formatted lint format sim dist packages check-packages test-packages try-packages lab compatibility demo bench soak days classes clean
 
 help:
 	@echo "make test     all tests: unit, then lab"
@@ -28,6 +29,7 @@ help:
 	@echo "make test-packages  check-packages, and a short pass of try-packages"
 	@echo "make try-packages  installs, upgrades and removes them on two hosts with systemd"
 	@echo "make lab      acceptance tests on lab hosts: TEST=MirrorTest for one class, SEED and ACTS for AdministratorTest"
+	@echo "make compatibility  the acceptance tests of the first release on today's tree: TEST as above"
 	@echo "make demo     a failover on two hosts, then a farm of three: ARGS=--exit to end by itself"
 	@echo "make bench    figures and their baselines: AREA=failover, farm, footprint, replication, resync, sim; QUICK=1, BEFORE=commit"
 	@echo "make soak     what CI runs small at its full size, hours: SEEDS=200000 DAYS=500 ROUNDS=100 OPERATIONS=1000000"
@@ -86,6 +88,13 @@ lab: prepare-test $(BUILT)
 	    $(if $(SEED),-Dadmin.seed=$(SEED)) $(if $(ACTS),-Dadmin.acts=$(ACTS)) \
 	    || { test ! -e lab/target/failures.txt || head -n 31 lab/target/failures.txt; exit 1; }
 
+# The first release's own tests drive today's tree, as scripts that were written for it would.
+compatibility: prepare-test $(BUILT)
+	$(call checkout,$(FIRST_RELEASE))
+	git -C target/before apply $(CURDIR)/lab/first-release/*.patch
+	cd target/before && mvn -B -pl lab test -Pacceptance $(if $(TEST),-Dtest=$(TEST)) \
+	    -Dsafekit.dist=$(CURDIR)/target/safekit
+
 demo: prepare-demo $(BUILT)
 	$(MVN) compile -pl lab
 	$(JDK25)/bin/java --enable-native-access=safekit.lab -p lab/target/classes \
@@ -122,6 +131,7 @@ soak: prepare-test $(BUILT)
 	$(LONG_LAB) -Dtest=ManyServersTest -Dfarm.servers=8
 	$(LONG_LAB) -Dtest=ManyModulesTest -Dmodules.count=32
 	$(LONG_LAB) -Dtest=SteadyTest -Dsteady.minutes=$(or $(MINUTES),45)
+	$(MAKE) compatibility
 	$(MAKE) try-packages
 
 # Processes live for seconds here, so Java compiles as in `make lab`.
