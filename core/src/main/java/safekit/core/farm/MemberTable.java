@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import safekit.core.config.module.service.Mode;
+import safekit.core.status.ReportedProblem;
 
 /**
  * What one node tells the others about itself and its modules.
@@ -16,6 +17,7 @@ import safekit.core.config.module.service.Mode;
  * @param conditions the state of each module, as text of {@link safekit.core.status.Condition}
  * @param editions for each module the number of the last configuration that several nodes got at
  *     once, as in {@link safekit.core.delivery.Held}
+ * @param problems what the node has found to be wrong, for {@code safekit status}
  */
 public record MemberTable(
         Confinfo confinfo,
@@ -24,7 +26,8 @@ public record MemberTable(
         Map<String, Integer> peers,
         Map<String, Integer> installed,
         Map<String, String> conditions,
-        Map<String, Long> editions) {
+        Map<String, Long> editions,
+        List<ReportedProblem> problems) {
     public MemberTable {
         modules = List.copyOf(modules);
         behind = Set.copyOf(behind);
@@ -32,36 +35,48 @@ public record MemberTable(
         installed = Map.copyOf(installed);
         conditions = Map.copyOf(conditions);
         editions = Map.copyOf(editions);
+        problems = List.copyOf(problems);
     }
 
     /** The table of a node whose running modules all use this cluster configuration. */
     public MemberTable(Confinfo confinfo, List<Module> modules) {
-        this(confinfo, modules, Set.of(), Map.of(), Map.of(), Map.of(), Map.of());
+        this(confinfo, modules, Set.of(), Map.of(), Map.of(), Map.of(), Map.of(), List.of());
     }
 
     /** The same table with other modules that do not use this cluster configuration yet. */
     public MemberTable behind(Set<String> names) {
-        return new MemberTable(confinfo, modules, names, peers, installed, conditions, editions);
+        return new MemberTable(
+                confinfo, modules, names, peers, installed, conditions, editions, problems);
     }
 
     /** The same table with the other nodes of its mirror modules. */
     public MemberTable peers(Map<String, Integer> known) {
-        return new MemberTable(confinfo, modules, behind, known, installed, conditions, editions);
+        return new MemberTable(
+                confinfo, modules, behind, known, installed, conditions, editions, problems);
     }
 
     /** The same table with the ids of all installed modules. */
     public MemberTable installed(Map<String, Integer> ids) {
-        return new MemberTable(confinfo, modules, behind, peers, ids, conditions, editions);
+        return new MemberTable(
+                confinfo, modules, behind, peers, ids, conditions, editions, problems);
     }
 
     /** The same table with the state of each module. */
     public MemberTable conditions(Map<String, String> now) {
-        return new MemberTable(confinfo, modules, behind, peers, installed, now, editions);
+        return new MemberTable(
+                confinfo, modules, behind, peers, installed, now, editions, problems);
     }
 
     /** The same table with the numbers of configurations that several nodes got. */
     public MemberTable editions(Map<String, Long> numbers) {
-        return new MemberTable(confinfo, modules, behind, peers, installed, conditions, numbers);
+        return new MemberTable(
+                confinfo, modules, behind, peers, installed, conditions, numbers, problems);
+    }
+
+    /** The same table with the node's open problems. */
+    public MemberTable problems(List<ReportedProblem> open) {
+        return new MemberTable(
+                confinfo, modules, behind, peers, installed, conditions, editions, open);
     }
 
     /**

@@ -66,6 +66,7 @@ public final class Judgement {
     public static StatusReport of(String self, List<Member> members, Collection<Matter> others) {
         var judgement = new Judgement(self, members);
         judgement.nodes();
+        judgement.reportedProblems();
         judgement.modules();
         judgement.matters.addAll(others);
         List<Matter> sorted =
@@ -129,9 +130,44 @@ public final class Judgement {
                     Seen seen = seen(module, mode);
                     Verdict verdict =
                             mode == Mode.MIRROR ? new MirrorJudge(seen).judge() : farm(seen);
-                    lines.add(verdict.line());
+                    lines.add(corrected(verdict.line()));
                     matters.addAll(verdict.matters());
                 });
+    }
+
+    /** Adds what the nodes report themselves; of identical reports, this node's own is kept. */
+    private void reportedProblems() {
+        var distinct = new LinkedHashMap<List<String>, Matter>();
+        for (Member member : members) {
+            for (ReportedProblem problem : member.problems()) {
+                Matter matter = problem.reportedBy(member.node());
+                distinct.merge(
+                        List.of(matter.module(), matter.what(), matter.cause()),
+                        matter,
+                        (first, next) -> member.node().equals(self) ? next : first);
+            }
+        }
+        matters.addAll(distinct.values());
+    }
+
+    /** Corrects what the states of a module suggest by the problems that its nodes report. */
+    private StatusReport.Line corrected(StatusReport.Line line) {
+        var serving = new ArrayList<>(line.serving());
+        boolean interrupted = false;
+        for (Member member : members) {
+            if (member.reports(line.module(), ReportedProblem.Impact.NOT_SERVING)) {
+                serving.remove(member.node());
+            }
+            interrupted |= member.reports(line.module(), ReportedProblem.Impact.NOT_REPLICATED);
+        }
+        String data = interrupted && line.safe() ? "not safe" : line.data();
+        return new StatusReport.Line(
+                line.module(),
+                line.mode(),
+                serving,
+                line.known(),
+                data,
+                line.safe() && !interrupted);
     }
 
     private Seen seen(String module, Mode mode) {

@@ -17,7 +17,7 @@ public record Matter(Level level, String module, String what, String cause, List
 
     /** How bad a matter is; later constants are worse. */
     public enum Level {
-        /** Everything works. */
+        /** Everything works. A matter of this level is a notice. */
         WELL(0),
         /** The module serves, or is not meant to; something needs attention. */
         ATTENTION(1),

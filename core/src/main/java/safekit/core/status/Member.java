@@ -9,10 +9,21 @@ import safekit.core.config.module.service.Mode;
  *
  * @param silence why nothing is known of the node; empty when it is heard
  * @param modules the modules that are configured on the node
+ * @param problems what the node has found to be wrong
  */
-public record Member(String node, String silence, List<ConfiguredModule> modules) {
+public record Member(
+        String node,
+        String silence,
+        List<ConfiguredModule> modules,
+        List<ReportedProblem> problems) {
     public Member {
         modules = List.copyOf(modules);
+        problems = List.copyOf(problems);
+    }
+
+    /** A node that reports no problems. */
+    public Member(String node, String silence, List<ConfiguredModule> modules) {
+        this(node, silence, modules, List.of());
     }
 
     /**
@@ -21,6 +32,12 @@ public record Member(String node, String silence, List<ConfiguredModule> modules
      * @param condition null when the node does not tell it, because its version is older
      */
     public record ConfiguredModule(String module, Mode mode, @Nullable Condition condition) {}
+
+    /** Whether the node reports a problem of this module with this impact. */
+    boolean reports(String module, ReportedProblem.Impact impact) {
+        return problems.stream()
+                .anyMatch(each -> each.impact() == impact && each.matter().module().equals(module));
+    }
 
     boolean isSilent() {
         return !silence.isEmpty();

@@ -82,7 +82,7 @@ public record StatusReport(
             wrap(INDENT, matter.cause(), text);
             matter.steps().forEach(step -> step(step, text));
         }
-        if (matters.isEmpty()) {
+        if (level() == Matter.Level.WELL) {
             text.add("");
             text.add("All is well.");
         }

@@ -1,7 +1,9 @@
 package safekit.core.wire;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -17,6 +19,7 @@ import safekit.core.bytes.Writer;
 import safekit.core.config.cluster.Names;
 import safekit.core.config.module.service.Mode;
 import safekit.core.farm.MemberTable;
+import safekit.core.status.ReportedProblem;
 
 /**
  * Writes and reads what each node tells the others about its modules ({@link MemberTable}). A table
@@ -27,13 +30,19 @@ public final class TableCodec {
      * The version of the table. A reader of version 1 skips the fields that were added behind its
      * own.
      */
-    private static final int VERSION = 4;
+    private static final int VERSION = 5;
 
     /** The version since which nodes tell the state of their modules. */
     private static final int WITH_CONDITIONS = 3;
 
     /** The version since which nodes tell the numbers of configurations. */
     private static final int WITH_EDITIONS = 4;
+
+    /** The version since which nodes report their problems. */
+    private static final int WITH_PROBLEMS = 5;
+
+    /** The most bytes of all problems together: the table is sent every second. */
+    private static final int PROBLEM_BYTES = 16_000;
 
     private static final int CONDITION = 500;
 
@@ -137,13 +146,14 @@ public final class TableCodec {
             out.u64(module.date()).raw(signature(module.signature()));
             out.flag(table.behind().contains(module.name()));
             out.u8(table.peers().getOrDefault(module.name(), NO_PEER) + 1);
-            int others = (count - i - 1) * (3 + MODULE) + 4;
+            int others = (count - i - 1) * (3 + MODULE) + 8;
             settings(out, module, buffer.remaining() - others);
             out.end16(at);
         }
-        installed(out, table.installed(), buffer.remaining() - 4);
-        conditions(out, table.conditions(), buffer.remaining() - 4);
-        editions(out, table.editions(), buffer.remaining() - 2);
+        installed(out, table.installed(), buffer.remaining() - 8);
+        conditions(out, table.conditions(), buffer.remaining() - 6);
+        editions(out, table.editions(), buffer.remaining() - 4);
+        problems(out, table.problems(), buffer.remaining() - 2);
         buffer.flip();
         var pieces = new ArrayList<Bytes>();
         while (buffer.hasRemaining()) {
@@ -200,6 +210,40 @@ public final class TableCodec {
         return numbers;
     }
 
+    /** Writes the worst problems first. Once half the room is used, only summaries follow. */
+    private static void problems(Writer out, List<ReportedProblem> all, int room) {
+        int limit = Math.min(room, PROBLEM_BYTES);
+        var worstFirst = new ArrayList<>(all);
+        worstFirst.sort(
+                Comparator.comparing(each -> each.matter().level(), Comparator.reverseOrder()));
+        var lines = new ArrayList<String>();
+        int used = 0;
+        for (ReportedProblem problem : worstFirst) {
+            String line = problem.print();
+            if (used + size(line) > limit / 2) {
+                line = problem.summary().print();
+            }
+            if (used + size(line) <= limit) {
+                lines.add(line);
+                used += size(line);
+            }
+        }
+        out.u16(lines.size());
+        lines.forEach(line -> out.text(line, PROBLEM_BYTES));
+    }
+
+    private static int size(String text) {
+        return 2 + text.getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    private static List<ReportedProblem> problems(Reader in) throws Refused {
+        var lines = new ArrayList<String>();
+        for (int count = in.u16("problems"); count > 0; count--) {
+            lines.add(in.text("problem", PROBLEM_BYTES));
+        }
+        return ReportedProblem.parseAll(lines);
+    }
+
     private static void installed(Writer out, Map<String, Integer> ids, int room) {
         int most = Math.min(MODULES, room / (4 + NAME));
         var told = new TreeMap<>(ids).entrySet().stream().limit(most).toList();
@@ -236,8 +280,10 @@ public final class TableCodec {
         Map<String, Integer> installed = version < 2 ? Map.of() : installed(in);
         Map<String, String> conditions = version < WITH_CONDITIONS ? Map.of() : conditions(in);
         Map<String, Long> editions = version < WITH_EDITIONS ? Map.of() : editions(in);
+        List<ReportedProblem> problems = version < WITH_PROBLEMS ? List.of() : problems(in);
         in.end("table");
-        return new MemberTable(confinfo, modules, behind, peers, installed, conditions, editions);
+        return new MemberTable(
+                confinfo, modules, behind, peers, installed, conditions, editions, problems);
     }
 
     private static Map<String, Integer> installed(Reader in) throws Refused {

@@ -23,6 +23,8 @@ import safekit.core.bytes.Refused;
 import safekit.core.bytes.Seeds;
 import safekit.core.config.module.service.Mode;
 import safekit.core.farm.MemberTable;
+import safekit.core.status.Matter;
+import safekit.core.status.ReportedProblem;
 import safekit.core.wire.TableCodec.Part;
 
 class TableCodecTest {
@@ -61,7 +63,7 @@ class TableCodecTest {
         all.stream()
                 .limit(5)
                 .forEach(module -> editions.put(module.name(), random.nextLong(1, 1L << 50)));
-        return new MemberTable(own, all, behind, peers, Map.of(), conditions, editions);
+        return new MemberTable(own, all, behind, peers, Map.of(), conditions, editions, List.of());
     }
 
     private static String signature(Random random) {
@@ -132,7 +134,8 @@ class TableCodecTest {
                 plain.peers(),
                 Map.of("web", 7, "stock", 10_000),
                 plain.conditions(),
-                plain.editions());
+                plain.editions(),
+                plain.problems());
     }
 
     @Test
@@ -210,9 +213,25 @@ class TableCodecTest {
      */
     @Test
     void tables_of_earlier_versions_are_read() throws Refused, IOException {
+        assertThat(stored("table-4.hex")).isEqualTo(table(new Random(5), 2));
         MemberTable table = table(new Random(5), 2).editions(Map.of());
         assertThat(stored("table-3.hex")).isEqualTo(table);
         assertThat(stored("table-1.hex")).isEqualTo(table.peers(Map.of()).conditions(Map.of()));
+    }
+
+    @Test
+    void problems_come_back_and_too_many_are_summarized_worst_first() throws Refused {
+        var problems = new ArrayList<ReportedProblem>();
+        for (int i = 0; i < 500; i++) {
+            var step = new Matter.Step("", "", "echo " + "\u00e9".repeat(300));
+            var level = i == 499 ? Matter.Level.DOWN : Matter.Level.ATTENTION;
+            var matter = new Matter(level, "db", "problem " + i, "", List.of(step));
+            problems.add(new ReportedProblem(matter, ReportedProblem.Impact.NOT_SERVING));
+        }
+        MemberTable table = table(new Random(5), 2).problems(problems);
+        List<ReportedProblem> read = TableCodec.join("node1", TableCodec.split(table)).problems();
+        assertThat(read).startsWith(problems.getLast(), problems.getFirst());
+        assertThat(read).contains(problems.get(50).summary());
     }
 
     @Test

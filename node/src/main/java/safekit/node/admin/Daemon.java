@@ -54,6 +54,7 @@ import safekit.node.link.NodeOrders;
 import safekit.node.local.CommandFailed;
 import safekit.node.local.LocalServer;
 import safekit.node.order.OrderWords;
+import safekit.node.problem.ProblemBoard;
 import safekit.node.setup.ModuleKey;
 import safekit.node.store.Incarnations;
 import safekit.node.supervision.BootMark;
@@ -96,6 +97,7 @@ final class Daemon implements AutoCloseable {
     private final MissedConfigurations missed;
     private final ModuleSight sight;
     private final ModuleConditions conditions;
+    private final ProblemBoard problems = new ProblemBoard();
     private final BootMark bootMark;
     private final BootStarts bootStarts;
     private final ScheduledExecutorService later =
@@ -172,7 +174,7 @@ final class Daemon implements AutoCloseable {
         this.cluster = new ClusterCommands(new ClusterFiles(home.cluster()), this::clusterChanged);
         this.pairs = new MirrorPairs(home, modules, cluster, members, this::pairsChanged);
         this.bootMark = new BootMark(home.var().resolve("safeadmin.boot"));
-        this.commands = new Commands(parts.records());
+        this.commands = new Commands(parts.records(), problems::refreshSoon);
         Endings endings = new Endings(parts.records());
         this.conditions =
                 new ModuleConditions(
@@ -180,8 +182,10 @@ final class Daemon implements AutoCloseable {
                         modules,
                         supervisor.settings().sight(),
                         members::tellConditions,
-                        endings);
-        supervisor.settings().sight().of(members::sight, conditions::tell);
+                        endings,
+                        problems);
+        problems.setListener(conditions::tell);
+        supervisor.settings().sight().of(members::sight, conditions::moduleChanged);
         this.states = new ModuleStates(supervisor);
         Stops stops = new Stops(supervisor, states);
         var nodes = new KnownNodes(home, cluster, members, this::own);
@@ -411,6 +415,7 @@ final class Daemon implements AutoCloseable {
     public void close() {
         later.shutdownNow();
         supervisor.close();
+        problems.close();
         orders.close();
         members.close();
     }

@@ -10,6 +10,7 @@ import safekit.core.compare.Difference;
 import safekit.core.compare.Differences;
 import safekit.core.farm.MemberTable;
 import safekit.core.message.CommandLogLine;
+import safekit.core.status.ReportedProblem;
 
 /**
  * Knows which nodes of the cluster live and which modules each has. Farms find their members in the
@@ -24,6 +25,7 @@ public final class ClusterMembers implements AutoCloseable {
     private @Nullable ClusterLink link;
     private @Nullable MemberTable own;
     private Map<String, String> conditions = Map.of();
+    private List<ReportedProblem> problems = List.of();
     private long refusedBefore;
 
     /** Gives this node a new number each time it joins a cluster. */
@@ -90,12 +92,13 @@ public final class ClusterMembers implements AutoCloseable {
     public synchronized void tellBehind() {
         if (own != null && link != null) {
             MemberTable now = own.behind(here.behind(link.id()));
-            link.publish(now.conditions(conditions));
+            link.publish(now.conditions(conditions).problems(problems));
         }
     }
 
-    /** Tells the other nodes in words how the modules of this node are. */
-    public synchronized void tellConditions(Map<String, String> now) {
+    /** Tells the other nodes in words how the modules of this node are, and its problems. */
+    public synchronized void tellConditions(Map<String, String> now, List<ReportedProblem> open) {
+        problems = open;
         conditions = now;
         tellBehind();
     }

@@ -19,8 +19,13 @@ public final class Commands implements Answer.Handler {
     private final Map<String, Verb> verbs = new TreeMap<>();
     private final Set<String> modifying = new TreeSet<>();
     private final Records records;
+    private final Runnable modified;
 
-    public Commands(Records records) {
+    /**
+     * @param modified is run after each command that changes something
+     */
+    public Commands(Records records, Runnable modified) {
+        this.modified = modified;
         this.records = records;
     }
 
@@ -85,6 +90,7 @@ public final class Commands implements Answer.Handler {
         records.commandStarted(call.text("module"), entry, text);
         int code = run(verb, call, answer);
         records.commandEnded(entry, code);
+        modified.run();
         return code;
     }
 

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import safekit.core.compare.Difference;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.farm.MemberTable;
@@ -81,12 +82,14 @@ public final class StatusVerb {
         for (String node : applied.config().nodes()) {
             MemberTable table = tables.get(node);
             if (node.equals(applied.ownNode())) {
-                all.add(new Member(node, "", own()));
+                conditions.refreshProblems();
+                Map<String, String> running = running();
+                all.add(new Member(node, "", own(running), conditions.problems(running)));
             } else if (table == null) {
                 String why = silent.getOrDefault(node, "nothing is heard of it");
                 all.add(new Member(node, why, List.of()));
             } else {
-                all.add(new Member(node, "", told(table)));
+                all.add(new Member(node, "", told(table), table.problems()));
             }
         }
         List<Matter> others = unconfigured();
@@ -107,10 +110,18 @@ public final class StatusVerb {
 
     /** The modules of this node, each with its condition at this moment. */
     List<Member.ConfiguredModule> own() throws IOException {
+        return own(running());
+    }
+
+    private Map<String, String> running() throws IOException {
         var running = new TreeMap<String, String>();
         for (String name : modules.configured()) {
             running.put(name, said(name));
         }
+        return running;
+    }
+
+    private List<Member.ConfiguredModule> own(Map<String, String> running) {
         var known = new ArrayList<Member.ConfiguredModule>();
         conditions
                 .now(running)
@@ -127,8 +138,8 @@ public final class StatusVerb {
     }
 
     /**
-     * What the module's process says about its condition; empty when none runs or it does not
-     * answer yet.
+     * What the module's process says about its condition and problems; empty when none runs or it
+     * does not answer yet.
      */
     private String said(String module) {
         var text = new StringBuilder();
@@ -141,7 +152,7 @@ public final class StatusVerb {
         } catch (IOException notYet) {
             return "";
         }
-        return text.toString().lines().skip(1).findFirst().orElse("");
+        return text.toString().lines().skip(1).collect(Collectors.joining("\n"));
     }
 
     /**

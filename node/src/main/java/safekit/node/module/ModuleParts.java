@@ -20,6 +20,7 @@ import safekit.core.script.Action;
 import safekit.core.script.ScriptTable;
 import safekit.node.check.Checkers;
 import safekit.node.home.ModuleHome;
+import safekit.node.problem.ProblemBoard;
 import safekit.node.report.Journal;
 import safekit.node.report.ResourceBoard;
 import safekit.node.script.Scripts;
@@ -39,6 +40,7 @@ final class ModuleParts {
     private final Scripts scripts;
     private final ResourceStore store;
     private final ResourceBoard board;
+    private final ProblemBoard problems = new ProblemBoard();
     private final MaxLoop maxLoop;
     private final Checkers checkers;
 
@@ -110,6 +112,7 @@ final class ModuleParts {
 
     /** Ends checkers, monitored processes and scripts. */
     void stop() {
+        problems.close();
         checkers.close();
         processes.close();
         tasks.close();
@@ -130,6 +133,11 @@ final class ModuleParts {
     /** Writes to the log what differs between the nodes and should not. */
     void tellDifference(String text) {
         journal().write(Message.PRINT_EVENT.line(text).from("heart"), 0);
+    }
+
+    /** The problems of this process that {@code safekit status} shows. */
+    ProblemBoard problems() {
+        return problems;
     }
 
     Journal journal() {

@@ -14,6 +14,7 @@ import safekit.core.failover.Resources;
 import safekit.core.message.LogLine;
 import safekit.core.message.Message;
 import safekit.core.mirror.Order;
+import safekit.core.status.ReportedProblem;
 import safekit.node.order.OrderWords;
 import safekit.node.report.ResourceBoard;
 import safekit.node.setup.ActiveConfig;
@@ -85,16 +86,7 @@ final class Requests {
                     if (words.size() > 1) { // Commands ask too, and know nothing of the cluster.
                         module.seen(ClusterSeen.of(words));
                     }
-                    answer.complete(
-                            Answer.ok(
-                                    module.pulse()
-                                            + " cluster="
-                                            + Long.toHexString(module.cluster().reach())
-                                            + " epoch="
-                                            + parts.windows().startEpoch()
-                                            + "\n"
-                                            + module.condition().print()
-                                            + "\n"));
+                    answer.complete(Answer.ok(signOfLife()));
                 }
                 case "cluster" -> module.cluster().read(why -> answer.complete(Answer.of(why)));
                 case "state" -> answer.complete(Answer.ok(parts.board().print()));
@@ -114,6 +106,18 @@ final class Requests {
         } catch (IllegalArgumentException e) {
             answer.complete(Answer.error(String.valueOf(e.getMessage())));
         }
+    }
+
+    /** A line with the state, a line with the condition, and a line for each open problem. */
+    private String signOfLife() {
+        var text = new StringBuilder(module.pulse());
+        text.append(" cluster=").append(Long.toHexString(module.cluster().reach()));
+        text.append(" epoch=").append(parts.windows().startEpoch()).append('\n');
+        text.append(module.condition().print()).append('\n');
+        for (ReportedProblem problem : parts.problems().all()) {
+            text.append(problem.print()).append('\n');
+        }
+        return text.toString();
     }
 
     /** The answer to a request that no module understands. */

@@ -65,7 +65,7 @@ public final class ClusterSight {
 
     /** Takes an answer of the module's process. */
     void answered(String module, String answer) {
-        String[] lines = answer.trim().split("\n", 2);
+        String[] lines = answer.replaceFirst("\n$", "").split("\n", 2);
         for (String word : lines[0].split(" ", -1)) {
             if (word.startsWith(CLUSTER)) {
                 reaches(module, word.substring(CLUSTER.length()));
@@ -78,7 +78,8 @@ public final class ClusterSight {
     }
 
     /**
-     * The conditions of the running modules, as {@link safekit.core.status.Condition} writes them.
+     * For each running module a line with its {@link safekit.core.status.Condition}, followed by a
+     * line for each {@link safekit.core.status.ReportedProblem}.
      */
     public Map<String, String> conditions() {
         return Map.copyOf(conditions);

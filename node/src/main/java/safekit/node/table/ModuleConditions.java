@@ -2,18 +2,22 @@ package safekit.node.table;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.generation.Tuple;
 import safekit.core.status.Condition;
+import safekit.core.status.ReportedProblem;
 import safekit.core.why.Ending;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.install.Modules;
+import safekit.node.problem.ProblemBoard;
 import safekit.node.store.TupleFile;
 import safekit.node.supervision.ClusterSight;
 import safekit.node.supervision.Endings;
@@ -37,8 +41,9 @@ public final class ModuleConditions {
     private final Home home;
     private final Modules modules;
     private final ClusterSight sight;
-    private final Consumer<Map<String, String>> told;
+    private final BiConsumer<Map<String, String>, List<ReportedProblem>> told;
     private final Endings endings;
+    private final ProblemBoard board;
 
     /**
      * The conditions of stopped modules. They are read again when a module has ended or was
@@ -50,8 +55,10 @@ public final class ModuleConditions {
             Home home,
             Modules modules,
             ClusterSight sight,
-            Consumer<Map<String, String>> told,
-            Endings endings) {
+            BiConsumer<Map<String, String>, List<ReportedProblem>> told,
+            Endings endings,
+            ProblemBoard board) {
+        this.board = board;
         this.home = home;
         this.modules = modules;
         this.sight = sight;
@@ -62,8 +69,33 @@ public final class ModuleConditions {
     /** Tells the other nodes the present conditions. */
     public synchronized void tell() {
         var words = new TreeMap<String, String>();
-        now(sight.conditions()).forEach((module, each) -> words.put(module, each.print()));
-        told.accept(words);
+        Map<String, String> running = sight.conditions();
+        now(running).forEach((module, each) -> words.put(module, each.print()));
+        told.accept(words, problems(running));
+    }
+
+    /** Looks for problems again and tells the other nodes, after a module's process has changed. */
+    public void moduleChanged() {
+        board.refreshSoon();
+        tell();
+    }
+
+    /** Looks for problems now, and waits a limited time for the result. */
+    public void refreshProblems() {
+        board.refresh();
+    }
+
+    /**
+     * The open problems of safeadmin and of the module processes.
+     *
+     * @param running what the processes say, as in {@link ClusterSight#conditions}
+     */
+    public List<ReportedProblem> problems(Map<String, String> running) {
+        var all = new ArrayList<>(board.all());
+        for (String lines : new TreeMap<>(running).values()) {
+            all.addAll(ReportedProblem.parseAll(lines.lines().skip(1).toList()));
+        }
+        return all;
     }
 
     /**
@@ -78,7 +110,7 @@ public final class ModuleConditions {
     /**
      * The conditions of all configured modules.
      *
-     * @param running what the processes say, in the words of {@link Condition}
+     * @param running what the processes say, as in {@link ClusterSight#conditions}
      */
     public synchronized Map<String, Condition> now(Map<String, String> running) {
         var all = new TreeMap<String, Condition>();
@@ -95,7 +127,7 @@ public final class ModuleConditions {
     private Condition of(String module, String words) {
         if (sight.runs(module)) {
             stopped.remove(module);
-            Condition said = Condition.parse(words);
+            Condition said = Condition.parse(words.lines().findFirst().orElse(""));
             return said == null ? BEGINS : said;
         }
         Condition known = stopped.get(module);

@@ -1,0 +1,75 @@
+package safekit.core.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import safekit.core.base.DisplayState;
+import safekit.core.base.ModuleState;
+import safekit.core.base.Substate;
+import safekit.core.config.module.service.Mode;
+import safekit.core.status.Matter.Level;
+import safekit.core.status.ReportedProblem.Impact;
+
+/** How the problems that nodes report change the status of an otherwise healthy mirror. */
+class ReportedProblemTest {
+    @Test
+    void a_stopped_application_is_served_by_nobody() {
+        var stopped = problem(Level.DOWN, "redis is down on {node}", Impact.NOT_SERVING);
+        StatusReport report = status(List.of(stopped), List.of());
+        assertThat(report.exitCode()).isEqualTo(4);
+        assertThat(report.text())
+                .containsExactly(
+                        "MODULE  KIND    SERVED BY  DATA",
+                        "db      mirror  nobody     safe on both nodes",
+                        "",
+                        "db: redis is down on node1.",
+                        "    on node1:  safekit log -m db");
+    }
+
+    @Test
+    void data_that_is_not_replicated_is_not_safe() {
+        var hangs = problem(Level.ATTENTION, "writes hang on {node}", Impact.NOT_REPLICATED);
+        StatusReport.Line line = status(List.of(), List.of(hangs)).modules().getFirst();
+        assertThat(line.safe()).isFalse();
+        assertThat(line.data()).isEqualTo("not safe");
+    }
+
+    @Test
+    void a_notice_of_both_nodes_is_shown_once_and_all_is_still_well() {
+        var notice = List.of(problem(Level.WELL, "a notice", Impact.NONE));
+        StatusReport report = status(notice, notice);
+        assertThat(report.exitCode()).isZero();
+        assertThat(report.text())
+                .containsOnlyOnce("db: a notice.")
+                .endsWith("    here:  safekit log -m db", "", "All is well.");
+    }
+
+    @Test
+    void control_characters_cannot_add_fields_or_lines() {
+        var sent = problem(Level.DOWN, "a\tb\nc\033d", Impact.NOT_SERVING);
+        assertThat(ReportedProblem.parse(sent.print()))
+                .isEqualTo(problem(Level.DOWN, "a b c d", Impact.NOT_SERVING));
+    }
+
+    private static ReportedProblem problem(Level level, String what, Impact impact) {
+        var step = new Matter.Step("", "safekit log -m db");
+        return new ReportedProblem(new Matter(level, "db", what, "", List.of(step)), impact);
+    }
+
+    private static StatusReport status(List<ReportedProblem> first, List<ReportedProblem> second) {
+        return Judgement.of(
+                "node2",
+                List.of(
+                        member("node1", ModuleState.PRIM, first),
+                        member("node2", ModuleState.SECOND, second)),
+                List.of());
+    }
+
+    private static Member member(String node, ModuleState state, List<ReportedProblem> problems) {
+        var shown = new DisplayState(state, Substate.Ready);
+        var condition = Condition.running(shown, Condition.Copy.GOOD, -1, "");
+        var module = new Member.ConfiguredModule("db", Mode.MIRROR, condition);
+        return new Member(node, "", List.of(module), problems);
+    }
+}

@@ -1,0 +1,162 @@
+package safekit.node.problem;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import safekit.core.status.Matter;
+import safekit.core.status.ReportedProblem;
+
+/**
+ * The open problems of one process. safeadmin has a board, and so has each module process, which
+ * sends its problems to safeadmin with each sign of life. The board is kept in memory only, so it
+ * also works while a disk is full or hangs. Thread-safe.
+ *
+ * <p>Code that notices a problem calls {@link #raise} and later {@link #clear}. Problems that
+ * follow from files or from the machine come from a {@link Source}, which is polled.
+ */
+public final class ProblemBoard implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(ProblemBoard.class.getName());
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
+
+    /** How long a command waits for a source. After that it gets the source's last result. */
+    private static final Duration REFRESH_TIMEOUT = Duration.ofSeconds(2);
+
+    private final Map<String, List<ReportedProblem>> problems = new ConcurrentSkipListMap<>();
+
+    /** For each source, the number of the last request for a refresh that it has answered. */
+    private final Map<String, Long> answered = new ConcurrentHashMap<>();
+
+    private volatile Runnable listener = () -> {};
+
+    // Guarded by this.
+    private long requested = 1;
+    private boolean closed;
+
+    /** Looks for problems of one kind. */
+    @FunctionalInterface
+    public interface Source {
+        /** The problems at this moment. It is called often, so it must be cheap. */
+        List<ReportedProblem> find() throws IOException;
+    }
+
+    /** Sets what is run after each change, on the thread that made it. */
+    public void setListener(Runnable changed) {
+        listener = changed;
+    }
+
+    /** Opens a problem, or replaces the one with this key. */
+    public void raise(String key, ReportedProblem problem) {
+        replace(key, List.of(problem));
+    }
+
+    /** Closes the problems with this key, if there are any. */
+    public void clear(String key) {
+        replace(key, List.of());
+    }
+
+    /** Replaces all problems with this key. */
+    public void replace(String key, List<ReportedProblem> open) {
+        List<ReportedProblem> before =
+                open.isEmpty() ? problems.remove(key) : problems.put(key, List.copyOf(open));
+        if (!open.equals(before == null ? List.of() : before)) {
+            listener.run();
+        }
+    }
+
+    /** The open problems, in the order of their keys. */
+    public List<ReportedProblem> all() {
+        return problems.values().stream().flatMap(List::stream).toList();
+    }
+
+    /**
+     * Polls a source from now on: every few seconds and at each refresh. It has its own thread, so
+     * that a source that hangs delays no other one.
+     *
+     * @param subject what the source checks, such as {@code the quarantine}; also its key
+     */
+    public void addSource(String subject, Source source) {
+        answered.put(subject, 0L);
+        Thread.ofPlatform().name("check " + subject).daemon().start(() -> poll(subject, source));
+    }
+
+    /** Has all sources polled soon, without waiting for them. */
+    public synchronized void refreshSoon() {
+        requested++;
+        notifyAll();
+    }
+
+    /** Has all sources polled now, and waits a limited time for them. */
+    public synchronized void refresh() {
+        refreshSoon();
+        long request = requested;
+        long deadline = System.nanoTime() + REFRESH_TIMEOUT.toNanos();
+        while (answered.values().stream().anyMatch(last -> last < request)) {
+            if (!awaitChange(deadline)) {
+                return;
+            }
+        }
+    }
+
+    private void poll(String subject, Source source) {
+        for (long request = nextRequest(0); request > 0; request = nextRequest(request)) {
+            replace(subject, find(subject, source));
+            synchronized (this) {
+                answered.put(subject, request);
+                notifyAll();
+            }
+        }
+    }
+
+    /** Waits for a newer request or the end of the interval. Returns 0 when the board is closed. */
+    private synchronized long nextRequest(long last) {
+        long deadline = System.nanoTime() + POLL_INTERVAL.toNanos();
+        boolean waiting = true;
+        while (waiting && requested == last) {
+            waiting = awaitChange(deadline);
+        }
+        return closed ? 0 : requested;
+    }
+
+    /** Waits for a notification. Returns false when there is no point in waiting any longer. */
+    private boolean awaitChange(long deadline) {
+        long left = deadline - System.nanoTime();
+        if (closed || left <= 0) {
+            return false;
+        }
+        try {
+            TimeUnit.NANOSECONDS.timedWait(this, left);
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /** A source that fails is a problem itself: otherwise status would call all well unchecked. */
+    private static List<ReportedProblem> find(String subject, Source source) {
+        try {
+            return source.find();
+        } catch (IOException | RuntimeException e) {
+            LOG.log(System.Logger.Level.DEBUG, "checking " + subject + " failed", e);
+            var matter =
+                    new Matter(
+                            Matter.Level.ATTENTION,
+                            "",
+                            ReportedProblem.NODE + " cannot check " + subject,
+                            e.toString(),
+                            List.of());
+            return List.of(new ReportedProblem(matter, ReportedProblem.Impact.NONE));
+        }
+    }
+
+    /** Stops polling. */
+    @Override
+    public synchronized void close() {
+        closed = true;
+        notifyAll();
+    }
+}
