@@ -1,0 +1,159 @@
+# shellcheck shell=bash
+# Sourced by the trials, from the top of the repository: two Debian hosts with a real systemd, node1
+# (10.1.0.1) and node2 (10.1.0.2), in containers. Clients run at 10.1.0.254, with "outside COMMAND".
+# Needs root and 4 GB below target/hosts. The hosts' root file system is kept there for the next time,
+# or in TRIAL_ROOT. TRIAL_NSPAWN_OPTIONS are further options for systemd-nspawn.
+net=safekit-try-$$
+hosts=$PWD/target/hosts/$$ # The files of this trial.
+image=${TRIAL_ROOT:-$PWD/target/hosts/root}
+declare -A machine=() # The nspawn process of each host.
+background=           # A process of the trial that must not outlive it.
+
+fail() {
+    echo "FAILED: $*" >&2
+    exit 1
+}
+logged() { # file, command: its output is shown only when it fails
+    local log=$hosts/$1
+    shift
+    "$@" >"$log" 2>&1 || fail "$*"$'\n'"$(tail -n 20 "$log")"
+}
+step() { echo "$(date +%T) $*"; }
+await() { # seconds, command that succeeds in the end
+    local end=$((SECONDS + $1))
+    shift
+    until "$@" >/dev/null 2>&1; do
+        if [ $SECONDS -gt $end ]; then fail "not in time: $*"; fi
+        sleep 0.5
+    done
+}
+
+clean() {
+    local code=$? host one
+    if [ -n "$background" ]; then kill "$background" 2>/dev/null || true; fi
+    if declare -F before_clean >/dev/null; then before_clean || true; fi
+    for host in "${!machine[@]}"; do
+        one=$(first "$host" 2>/dev/null) || continue
+        if [ $code != 0 ]; then
+            echo "---- $host"
+            on "$host" timeout 20 safekit status || true
+            on "$host" journalctl -q --no-pager -n 60 || true
+        fi
+        kill -KILL "${one%% *}" 2>/dev/null || true
+        ends "$host"
+    done
+    for host in node1 node2; do remove_control_groups $host || true; done
+    ip netns del "$net"
+    rm -rf --one-file-system "$hosts"
+}
+
+# Each host has control groups of its own, below those of this script. Else units of the same name on
+# both hosts would share one, and a signal to one of them would hit the other too.
+control_groups() { # host
+    local top
+    top=$(findmnt -nf -t cgroup2 -o TARGET) && echo "$top$(sed -n 's/^0:://p' /proc/$$/cgroup)/$net-$1"
+    top=$(findmnt -nf -t cgroup -O name=systemd -o TARGET) &&
+        echo "$top$(sed -n 's/.*:name=systemd://p' /proc/$$/cgroup)/$net-$1"
+    true
+}
+remove_control_groups() { # host
+    for group in $(control_groups "$1"); do
+        if [ -d "$group" ]; then find "$group" -depth -type d -delete; fi
+    done
+}
+boot() { # host
+    remove_control_groups "$1"
+    (
+        for group in $(control_groups "$1"); do
+            mkdir "$group"
+            echo $BASHPID >"$group/cgroup.procs"
+        done
+        # shellcheck disable=SC2086 # one word for each option
+        SYSTEMD_SECCOMP=0 SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1 SYSTEMD_NSPAWN_API_VFS_WRITABLE=yes \
+            exec nsenter --net="/run/netns/$net" systemd-nspawn --register=no --keep-unit \
+            --network-bridge=br0 --bind=/dev/fuse --bind=/sys/fs/fuse --capability=all \
+            --console=read-only ${TRIAL_NSPAWN_OPTIONS:-} -D "$hosts/$1" -M "$1" -b
+    ) </dev/null >"$hosts/$1.log" 2>&1 &
+    machine[$1]=$!
+    await 30 ip -n "$net" link set "vb-$1" up
+    await 180 on "$1" systemctl is-active multi-user.target
+}
+first() { # host: the number of its process 1
+    cat "/proc/${machine[$1]}/task/${machine[$1]}/children"
+}
+on() { # host, command
+    local host=$1 one
+    shift
+    one=$(first "$host")
+    nsenter -t "${one%% *}" -a env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/root LANG=C.UTF-8 "$@"
+}
+state() { # host, module, state
+    [ "$(on "$1" safekit state -m "$2")" = "$3" ]
+}
+well() { # host
+    on "$1" safekit status | grep -qx "All is well."
+}
+ends() { # host
+    wait "${machine[$1]}" || true
+}
+
+outside() { # command: runs on a client machine
+    ip netns exec "$net" "$@"
+}
+
+# The applications are installed and enabled. The packages stay in apt's cache, for reinstalling.
+root_file_system() {
+    local more=systemd,systemd-sysv,dbus,iproute2,nftables,procps,attr,curl
+    more+=,postgresql,mariadb-server,redis-server,apache2,nginx
+    if grep -qsx "$more" "$image/complete"; then return; fi
+    rm -rf "$image"
+    logged debootstrap.log debootstrap --variant=minbase --include=$more bookworm "$image"
+    : >"$image/etc/machine-id"
+    echo "$more" >"$image/complete"
+}
+# Makes the network and the files of both hosts, below $hosts/node1 and $hosts/node2. Of the applications
+# only the named services start at boot. The packages go to /root/old.deb and /root/new.deb.
+make_hosts() { # services, older package, newer package
+    local number root service
+    mkdir -p "$hosts"
+    ip netns add "$net"
+    trap clean EXIT
+    root_file_system
+    ip -n "$net" link add br0 type bridge
+    ip -n "$net" link set br0 up
+    ip -n "$net" addr add 10.1.0.254/24 dev br0
+    for number in 1 2; do
+        root=$hosts/node$number
+        cp -a --reflink=auto "$image" "$root"
+        echo "node$number" >"$root/etc/hostname"
+        cat >"$root/etc/systemd/system/address.service" <<END
+[Unit]
+Before=network-online.target
+[Service]
+Type=oneshot
+RemainAfterExit=yes
+ExecStart=sh -c 'ip link set host0 up; ip addr add 10.1.0.$number/24 dev host0'
+[Install]
+WantedBy=network-online.target
+END
+        systemctl --quiet --root="$root" enable address.service
+        for service in postgresql mariadb redis-server apache2 nginx; do
+            if [[ " $1 " != *" $service "* ]]; then
+                rm "$root/etc/systemd/system/multi-user.target.wants/$service.service"
+            fi
+        done
+        echo "host all all 10.1.0.0/24 trust" >>"$root/etc/postgresql/15/main/pg_hba.conf"
+        echo "listen_addresses = '*'" >>"$root/etc/postgresql/15/main/postgresql.conf"
+        cp "$2" "$root/root/old.deb"
+        cp "${3:-$2}" "$root/root/new.deb"
+    done
+}
+# Boots both hosts and installs /root/old.deb.
+start_hosts() {
+    local each
+    for each in node1 node2; do
+        boot $each
+        logged apt.log on $each apt-get install -y /root/old.deb
+        on $each systemctl is-active --quiet safeadmin || fail "safeadmin does not run on $each"
+    done
+}
