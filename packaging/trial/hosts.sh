@@ -1,8 +1,8 @@
 # shellcheck shell=bash
 # Sourced by the trials, from the top of the repository: two Debian hosts with a real systemd, node1
 # (10.1.0.1) and node2 (10.1.0.2), in containers. Clients run at 10.1.0.254, with "outside COMMAND".
-# Needs root and 4 GB below target/hosts. The hosts' root file system is kept there for the next time,
-# or in TRIAL_ROOT. TRIAL_NSPAWN_OPTIONS are further options for systemd-nspawn.
+# Needs root and 2 GB below target/hosts. The hosts' root file system is kept there for the next time,
+# or in TRIAL_ROOT, on the same file system. TRIAL_NSPAWN_OPTIONS are further options for systemd-nspawn.
 net=safekit-try-$$
 hosts=$PWD/target/hosts/$$ # The files of this trial.
 image=${TRIAL_ROOT:-$PWD/target/hosts/root}
@@ -111,6 +111,13 @@ root_file_system() {
     : >"$image/etc/machine-id"
     echo "$more" >"$image/complete"
 }
+# Programs and packages are hard links, which saves most of the time: dpkg never changes a file in place.
+copy_image() { # directory
+    mkdir "$1"
+    tar -C "$image" --exclude=./usr --exclude='*.deb' --numeric-owner -c . | tar -C "$1" --numeric-owner -x
+    cp -al "$image/usr" "$1/usr"
+    ln "$image"/var/cache/apt/archives/*.deb "$1/var/cache/apt/archives"
+}
 # Makes the network and the files of both hosts, below $hosts/node1 and $hosts/node2. Of the applications
 # only the named services start at boot. The packages go to /root/old.deb and /root/new.deb.
 make_hosts() { # services, older package, newer package
@@ -124,7 +131,7 @@ make_hosts() { # services, older package, newer package
     ip -n "$net" addr add 10.1.0.254/24 dev br0
     for number in 1 2; do
         root=$hosts/node$number
-        cp -a --reflink=auto "$image" "$root"
+        copy_image "$root"
         echo "node$number" >"$root/etc/hostname"
         cat >"$root/etc/systemd/system/address.service" <<END
 [Unit]
