@@ -209,7 +209,9 @@ public final class ProcessMonitor implements AutoCloseable {
 
     private static List<Integer> services(List<MonitoredProcess> wanted) throws IOException {
         List<String> names = wanted.stream().map(MonitoredProcess::name).toList();
-        return Services.running(names).stream().map(runs -> runs ? 1 : 0).toList();
+        return ModuleServices.resolve(names).stream()
+                .map(service -> service.isActiveOrStarting() ? 1 : 0)
+                .toList();
     }
 
     private int count(MonitoredProcess process, ProcessTable table) {

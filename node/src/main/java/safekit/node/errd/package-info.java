@@ -4,7 +4,8 @@
  * <ul>
  *   <li>{@link safekit.node.errd.ProcessMonitor}: what a module monitors, and what it means
  *   <li>{@link safekit.node.errd.ProcessFilter}: which processes an element or a command means
- *   <li>{@link safekit.node.errd.Services}: services of systemd
+ *   <li>{@link safekit.node.errd.ModuleServices}: the services of a module, each a {@link
+ *       safekit.node.errd.ResolvedService} with its systemd units
  * </ul>
  *
  * What is decided lies in {@link safekit.core.checker}.

@@ -140,13 +140,6 @@ public final class ScriptReader {
                                     + " those are compared",
                     process.service() ? "" : "add argregex when others begin with the same");
         }
-        if (process.service() && process.name().endsWith(".service")) {
-            findings.warning(
-                    reader.placeOf("name"),
-                    "the service name '%s' ends with .service".formatted(process.name()),
-                    "units are named without it",
-                    "remove .service");
-        }
     }
 
     private void action(ElementReader reader, MonitoredProcess process) {

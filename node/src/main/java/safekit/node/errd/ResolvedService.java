@@ -1,0 +1,119 @@
+package safekit.node.errd;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * A service of a module, and the systemd units that its name stands for at this moment.
+ *
+ * @param name as the administrator wrote it: with or without a suffix, an alias, or a pattern
+ * @param units the unit with this name; for a pattern, all loaded units that match
+ * @param workers the services that do the work if the unit is only a wrapper
+ */
+public record ResolvedService(String name, List<SystemdUnit> units, List<SystemdUnit> workers) {
+    private static final String SUFFIX = ".service";
+    private static final List<String> UNIT_DIRECTORIES =
+            List.of(
+                    "etc/systemd/system",
+                    "usr/local/lib/systemd/system",
+                    "usr/lib/systemd/system",
+                    "lib/systemd/system");
+
+    public ResolvedService {
+        units = List.copyOf(units);
+        workers = List.copyOf(workers);
+    }
+
+    /** Asks systemd. Fails if systemctl is missing, fails or does not answer. */
+    public static ResolvedService of(Systemctl systemctl, String name) throws IOException {
+        List<SystemdUnit> units = systemctl.show(List.of(name));
+        if (units.size() == 1 && !units.getFirst().exists()) {
+            List<String> owners = unitsWithAlias(systemctl.root(), units.getFirst().id());
+            if (owners.size() == 1) {
+                units = systemctl.show(owners);
+            }
+        }
+        List<String> workers =
+                units.stream()
+                        .filter(unit -> !unit.hasProcess())
+                        .flatMap(unit -> unit.workers().stream())
+                        .toList();
+        return new ResolvedService(name, units, systemctl.show(workers));
+    }
+
+    /**
+     * Finds the unit files that declare an alias. systemd knows such an alias only while the unit
+     * is enabled, and the services of a module are disabled.
+     */
+    private static List<String> unitsWithAlias(Path root, String alias) throws IOException {
+        var owners = new TreeSet<String>();
+        for (String each : UNIT_DIRECTORIES) {
+            Path directory = root.resolve(each);
+            if (!Files.isDirectory(directory)) {
+                continue;
+            }
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*" + SUFFIX)) {
+                for (Path file : files) {
+                    if (Files.isRegularFile(file) && declares(file, alias)) {
+                        owners.add(String.valueOf(file.toRealPath().getFileName()));
+                    }
+                }
+            }
+        }
+        return List.copyOf(owners);
+    }
+
+    private static boolean declares(Path unitFile, String alias) throws IOException {
+        return Files.readAllLines(unitFile, StandardCharsets.ISO_8859_1).stream()
+                .map(line -> List.of(line.strip().split("[=\\s]+", -1)))
+                .anyMatch(words -> words.getFirst().equals("Alias") && words.contains(alias));
+    }
+
+    /** Whether systemd knows the service. */
+    public boolean exists() {
+        return units.stream().anyMatch(SystemdUnit::exists);
+    }
+
+    /** The units and their workers. */
+    public List<SystemdUnit> allUnits() {
+        return Stream.concat(units.stream(), workers.stream()).toList();
+    }
+
+    /** The sockets, timers and paths that would start one of {@link #allUnits}. */
+    public List<String> triggers() {
+        var triggers = new ArrayList<String>();
+        allUnits().forEach(unit -> triggers.addAll(unit.triggers()));
+        return triggers.stream().distinct().toList();
+    }
+
+    /** Whether all units have completed their start. */
+    public boolean isActive() {
+        return !units.isEmpty() && allUnits().stream().allMatch(SystemdUnit::isActive);
+    }
+
+    /** Whether all units are active or starting, so that there is nothing to repair. */
+    public boolean isActiveOrStarting() {
+        return !units.isEmpty()
+                && allUnits().stream().allMatch(unit -> unit.isActive() || unit.isStarting());
+    }
+
+    /**
+     * A name that systemctl accepts whether the service is enabled or not: {@link #name}, unless
+     * that is an alias.
+     */
+    public String realName() {
+        boolean plain = name.matches("[\\w:.@-]+") && units.size() == 1;
+        String id = plain ? units.getFirst().id() : "";
+        if (!id.endsWith(SUFFIX) || id.equals(name)) {
+            return name;
+        }
+        return name.endsWith(SUFFIX) ? id : id.substring(0, id.length() - SUFFIX.length());
+    }
+}

@@ -1,0 +1,135 @@
+package safekit.node.errd;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** One unit as {@code systemctl show} describes it. A property that is missing is empty. */
+public record SystemdUnit(Map<String, String> properties) {
+    static final String PROPERTIES =
+            "Id,LoadState,ActiveState,SubState,UnitFileState,FragmentPath,MainPID,Job,"
+                    + "ConsistsOf,PropagatesStopTo,Wants,Requires,TriggeredBy,Before";
+
+    private static final Set<String> ACTIVE = Set.of("active", "reloading", "refreshing");
+
+    public SystemdUnit {
+        properties = Map.copyOf(properties);
+    }
+
+    /** Reads the output of {@code systemctl show}, in which an empty line separates the units. */
+    static List<SystemdUnit> parse(String output) {
+        var units = new ArrayList<SystemdUnit>();
+        for (String block : output.split("\n\n", -1)) {
+            var properties = new TreeMap<String, String>();
+            block.lines()
+                    .map(line -> line.split("=", 2))
+                    .filter(line -> line.length == 2)
+                    .forEach(line -> properties.put(line[0], line[1]));
+            if (!properties.isEmpty()) {
+                units.add(new SystemdUnit(properties));
+            }
+        }
+        return units;
+    }
+
+    /** The unit's real name with its suffix, such as {@code redis-server.service}. */
+    public String id() {
+        return property("Id");
+    }
+
+    /** Whether systemd has a definition of the unit. A masked unit exists. */
+    public boolean exists() {
+        return !property("LoadState").equals("not-found");
+    }
+
+    /** What {@code systemctl is-enabled} prints: enabled, disabled, static, masked and so on. */
+    public String unitFileState() {
+        return property("UnitFileState");
+    }
+
+    /** The path of the unit file. */
+    public String fragmentPath() {
+        return property("FragmentPath");
+    }
+
+    /** Whether the unit has completed its start and is not stopping. */
+    public boolean isActive() {
+        return ACTIVE.contains(property("ActiveState"));
+    }
+
+    /** Whether the unit is starting. The pause between a crash and the next attempt is no start. */
+    public boolean isStarting() {
+        return property("ActiveState").equals("activating")
+                && !property("SubState").startsWith("auto-restart");
+    }
+
+    /** The state for people, such as {@code inactive (dead)}. */
+    public String state() {
+        String active = property("ActiveState");
+        String sub = property("SubState");
+        return sub.isEmpty() || sub.equals(active) ? active : active + " (" + sub + ")";
+    }
+
+    /** The sockets, timers and paths that start this unit, as far as systemd has loaded them. */
+    public List<String> triggers() {
+        return list("TriggeredBy");
+    }
+
+    /** The services that stop with this unit. */
+    public List<String> parts() {
+        return Stream.concat(list("ConsistsOf").stream(), list("PropagatesStopTo").stream())
+                .filter(unit -> unit.endsWith(".service"))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /**
+     * The services that start and stop with this unit. On Debian, postgresql.service is a wrapper
+     * without a process, and its worker postgresql@15-main.service is the database.
+     */
+    List<String> workers() {
+        return parts().stream()
+                .filter(part -> list("Wants").contains(part) || list("Requires").contains(part))
+                .toList();
+    }
+
+    /** Whether the unit has a main process. */
+    boolean hasProcess() {
+        return mainPid() > 0;
+    }
+
+    long mainPid() {
+        String pid = property("MainPID");
+        return pid.isEmpty() ? 0 : Long.parseLong(pid);
+    }
+
+    /** Whether a start or stop of the unit is queued or in progress. */
+    boolean hasJob() {
+        return !property("Job").isEmpty() && !property("Job").equals("0");
+    }
+
+    /** The units that start after this one, and therefore stop before it. */
+    List<String> before() {
+        return list("Before");
+    }
+
+    private String property(String name) {
+        return properties.getOrDefault(name, "");
+    }
+
+    /** systemctl quotes the members of a list that contain a backslash, and doubles it. */
+    private List<String> list(String name) {
+        return Stream.of(property(name).split(" ", -1))
+                .filter(word -> !word.isEmpty())
+                .map(word -> word.contains("\"") ? unquoted(word) : word)
+                .toList();
+    }
+
+    private static String unquoted(String word) {
+        return word.replace("\"", "").replace("\\\\", "\\");
+    }
+}
