@@ -59,12 +59,14 @@ public final class FuseMount implements Closeable {
     private final MountState served;
     private final Session session;
     private final Mount mount;
+    private final FuseConnections.Handle connection;
 
     private FuseMount(Path directory, MountState served, Session session, Mount mount) {
         this.directory = directory;
         this.served = served;
         this.session = session;
         this.mount = mount;
+        connection = new FuseConnections.Handle(mount.minor());
     }
 
     /**
@@ -158,7 +160,7 @@ public final class FuseMount implements Closeable {
 
     /** Ends the connection of this mount, see {@link #abort(Path)}. */
     public void abort() throws IOException {
-        boolean _ = FuseConnections.abort(mount.minor()); // It may have ended already.
+        connection.abort();
     }
 
     /**
@@ -188,6 +190,7 @@ public final class FuseMount implements Closeable {
                 throw new IOException(
                         directory + ": a request is still served after " + END.toSeconds() + " s");
             }
+            connection.close();
             session.close();
             served.close();
         } catch (InterruptedException e) {

@@ -1,5 +1,8 @@
 package safekit.linux.mount;
 
+import java.io.Closeable;
+import java.io.FileOutputStream;
+import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,13 +29,56 @@ public final class FuseConnections {
      */
     public static boolean abort(int minor) throws IOException {
         mountControl();
-        Path abort = CONTROL.resolve(Integer.toString(minor)).resolve("abort");
         try {
-            Files.writeString(abort, "1", StandardCharsets.US_ASCII, StandardOpenOption.WRITE);
+            Files.writeString(abortFile(minor), "1", StandardCharsets.US_ASCII, StandardOpenOption.WRITE);
             return true;
         } catch (NoSuchFileException gone) {
             return false;
         }
+    }
+
+    /**
+     * Can abort one connection for as long as it is open. The kernel gives the number of a mount
+     * that is gone to the next mount, so aborting by number could hit that one.
+     */
+    public static final class Handle implements Closeable {
+        private @Nullable FileOutputStream control;
+        private @Nullable IOException unavailable;
+
+        /**
+         * Takes hold of a connection whose mount exists now. Where connections cannot be controlled,
+         * only {@link #abort} fails.
+         */
+        public Handle(int minor) {
+            try {
+                mountControl();
+                control = new FileOutputStream(abortFile(minor).toFile());
+            } catch (IOException e) {
+                unavailable = e;
+            }
+        }
+
+        /** Ends the connection, unless it has ended already. */
+        public synchronized void abort() throws IOException {
+            if (unavailable != null) {
+                throw new IOException(unavailable.getMessage(), unavailable);
+            }
+            if (control != null) {
+                control.write('1');
+            }
+        }
+
+        @Override
+        public synchronized void close() throws IOException {
+            if (control != null) {
+                control.close();
+                control = null;
+            }
+        }
+    }
+
+    private static Path abortFile(int minor) {
+        return CONTROL.resolve(Integer.toString(minor)).resolve("abort");
     }
 
     /** Whether {@link #abort} can work on this machine. */

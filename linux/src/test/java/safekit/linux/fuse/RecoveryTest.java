@@ -79,6 +79,19 @@ class RecoveryTest {
         }
     }
 
+    /** The kernel gives the device number of the first mount to the second. */
+    @Test
+    void closing_a_mount_that_is_gone_does_not_abort_the_next_one() throws Exception {
+        try (LowerTree tree = LowerTree.open(directory)) {
+            FuseMount gone = mount(tree);
+            ServedDirectory.run(Path.of("/"), "umount", directory.toString());
+            try (var next = ServedDirectory.with(new PassthroughSink())) {
+                gone.close();
+                assertThat(Files.writeString(next.mounted.resolve("f"), "served")).hasContent("served");
+            }
+        }
+    }
+
     @Test
     void a_used_mount_is_not_unmounted_but_can_be_closed() throws IOException {
         try (LowerTree tree = LowerTree.open(directory)) {
