@@ -2,13 +2,13 @@ package safekit.linux.mount;
 
 import java.io.Closeable;
 import java.io.FileOutputStream;
-import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.jspecify.annotations.Nullable;
 import safekit.linux.sys.CallFailed;
 
 /**
@@ -30,7 +30,8 @@ public final class FuseConnections {
     public static boolean abort(int minor) throws IOException {
         mountControl();
         try {
-            Files.writeString(abortFile(minor), "1", StandardCharsets.US_ASCII, StandardOpenOption.WRITE);
+            Files.writeString(
+                    abortFile(minor), "1", StandardCharsets.US_ASCII, StandardOpenOption.WRITE);
             return true;
         } catch (NoSuchFileException gone) {
             return false;
@@ -46,8 +47,8 @@ public final class FuseConnections {
         private @Nullable IOException unavailable;
 
         /**
-         * Takes hold of a connection whose mount exists now. Where connections cannot be controlled,
-         * only {@link #abort} fails.
+         * Takes hold of a connection whose mount exists now. Where connections cannot be
+         * controlled, only {@link #abort} fails.
          */
         public Handle(int minor) {
             try {

@@ -62,6 +62,12 @@ final class NetlinkAttributes {
         return values.get(type);
     }
 
+    /** The attributes within an attribute; none when it is absent. */
+    NetlinkAttributes nested(int type) {
+        byte[] value = values.getOrDefault(type, new byte[0]);
+        return read(ByteBuffer.wrap(value).order(ByteOrder.nativeOrder()), 0);
+    }
+
     /** A 32-bit value, or {@code otherwise} when it is absent. */
     int integer(int type, int otherwise) {
         byte[] value = values.get(type);

@@ -7,12 +7,18 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import safekit.linux.net.ForwardedConnections.Forwarded;
 import safekit.linux.sys.CallFailed;
 
 /**
- * Finds the TCP connections whose local address is a given one, those of dual-stack servers
- * included. {@code connections} counts them, {@code tcpreset} resets them.
+ * Finds the TCP connections to a local address, including those of dual-stack servers and those
+ * that are forwarded to a container. {@code connections} counts them, {@code tcpreset} resets them.
  */
 public final class TcpConnections {
     private static final int BY_FAMILY = 20;
@@ -48,18 +54,14 @@ public final class TcpConnections {
 
     /** The number of established connections to the address. */
     public static int count(InetAddress address) throws IOException {
-        try (var netlink = Netlink.socketDiagnostics()) {
-            return find(netlink, address, ESTABLISHED).size();
-        }
+        return flows(address, ESTABLISHED).size();
     }
 
     /**
      * The number of connections with data under way, which a server that ends now would cut off.
      */
     public static int unfinished(InetAddress address) throws IOException {
-        try (var netlink = Netlink.socketDiagnostics()) {
-            return find(netlink, address, LIVING & ~FIN_WAIT_2).size();
-        }
+        return flows(address, LIVING & ~FIN_WAIT_2).size();
     }
 
     /**
@@ -74,23 +76,64 @@ public final class TcpConnections {
      * All connections that have begun and not ended yet, also those whose handshake is under way.
      */
     public static List<Flow> list(InetAddress address) throws IOException {
-        var flows = new ArrayList<Flow>();
+        return flows(address, LIVING);
+    }
+
+    private static List<Flow> flows(InetAddress address, int states) throws IOException {
+        var flows = new LinkedHashSet<Flow>();
         try (var netlink = Netlink.socketDiagnostics()) {
-            for (Connection connection : find(netlink, address, LIVING)) {
+            for (Connection connection : find(netlink, address, states)) {
                 flows.add(connection.flow());
             }
         }
-        return flows;
+        for (Forwarded forwarded : ForwardedConnections.find(address)) {
+            if (forwarded.target().equals(address)) {
+                flows.remove(forwarded.targetFlow()); // Redirected to another port: count it once.
+            }
+            if (forwarded.established() || states != ESTABLISHED) {
+                flows.add(forwarded.flow());
+            }
+        }
+        return List.copyOf(flows);
     }
 
     /**
      * Resets all connections to the address: the client gets RST, the application ECONNABORTED.
-     * Must be called before the address is removed, else the client hears nothing.
+     * Must be called before the address is removed, else the client hears nothing. A connection
+     * that is forwarded to another machine or a virtual one has no socket within reach; its client
+     * gets RST from the address's next owner.
      */
     public static Reset reset(InetAddress address) throws IOException {
+        var targets = new HashMap<InetAddress, Set<Flow>>();
+        for (Forwarded each : ForwardedConnections.find(address)) {
+            targets.computeIfAbsent(each.target(), _ -> new HashSet<>()).add(each.targetFlow());
+        }
+        try {
+            int closed = destroy(address, _ -> true);
+            for (var target : targets.entrySet()) {
+                Predicate<Flow> forwarded = target.getValue()::contains;
+                for (int more :
+                        NetworkNamespaces.inEach(() -> destroy(target.getKey(), forwarded))) {
+                    closed += more;
+                }
+            }
+            return new Reset(closed, true);
+        } catch (CallFailed failed) {
+            if (failed.errno() == EOPNOTSUPP) {
+                return new Reset(0, false);
+            }
+            throw failed;
+        }
+    }
+
+    /** Resets chosen sockets with this local address in the thread's namespace, and counts them. */
+    private static int destroy(InetAddress address, Predicate<Flow> chosen) throws IOException {
         int closed = 0;
         try (var netlink = Netlink.socketDiagnostics()) {
             for (Connection connection : find(netlink, address, LIVING)) {
+                if (!chosen.test(connection.flow())) {
+                    continue;
+                }
                 try {
                     netlink.change(
                             "reset a connection of " + address.getHostAddress(),
@@ -99,16 +142,13 @@ public final class TcpConnections {
                             connection.request(LIVING));
                     closed++;
                 } catch (CallFailed failed) {
-                    if (failed.errno() == EOPNOTSUPP) {
-                        return new Reset(closed, false);
-                    }
                     if (failed.errno() != ENOENT) {
                         throw failed;
                     }
                 }
             }
         }
-        return new Reset(closed, true);
+        return closed;
     }
 
     /** A socket as the kernel names it: ports, addresses, interface, cookie. */

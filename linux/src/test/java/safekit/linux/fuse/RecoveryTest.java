@@ -87,7 +87,8 @@ class RecoveryTest {
             ServedDirectory.run(Path.of("/"), "umount", directory.toString());
             try (var next = ServedDirectory.with(new PassthroughSink())) {
                 gone.close();
-                assertThat(Files.writeString(next.mounted.resolve("f"), "served")).hasContent("served");
+                assertThat(Files.writeString(next.mounted.resolve("f"), "served"))
+                        .hasContent("served");
             }
         }
     }
