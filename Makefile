@@ -3,6 +3,10 @@ MVN := mvn -B -q
 JDK25 := $(shell ls -d /usr/lib/jvm/*25* 2>/dev/null | head -n 1)
 # Two parts at once, and three test classes of each: most of them wait for something.
 SIDE_BY_SIDE := JAVA_HOME=$(JDK25) mvn -B -T2 -Dtest.processes=3
+# What `make test` leaves to `make test-all`: tests with the tag "slow", and most rounds of random tests.
+FEWER_ROUNDS := -Dsim.seeds=500 -Dsim.farm.seeds=50 -Dfuzz.rules=5000 -Dfuzz.documents=2000 -Dfsx.operations=4000
+UNIT_QUICK := -DexcludedGroups=lab,slow $(FEWER_ROUNDS)
+LAB_QUICK := -DexcludedGroups=slow
 SIM := $(JDK25)/bin/java -XX:+UseSerialGC -cp core/target/classes:sim/target/classes safekit.sim.Main
 
 BENCH := $(JDK25)/bin/java --enable-native-access=safekit.lab -p lab/target/classes:bench/target/classes \
@@ -15,12 +19,13 @@ checkout = rm -rf target/before && git clone -q . target/before && git -C target
 # Java compiles for speed here, as it does in use.
 LONG_LAB := mvn -B -pl lab test -Pacceptance -Dlab.java.options=
 
-.PHONY: help test prepare-demo prepare-test prepare-packages unit check formatted lint format sim dist packages check-packages test-packages try-packages lab compatibility demo bench soak days classes clean
+.PHONY: help test test-all prepare-demo prepare-test prepare-packages unit check formatted lint format sim dist packages check-packages test-packages try-packages lab compatibility demo bench soak days classes clean
 
 help:
-	@echo "make test     all tests: unit, then lab"
+	@echo "make test     unit tests and the main acceptance tests, then the time of each class"
+	@echo "make test-all also the slow variants and repetitions"
 	@echo "make unit     unit and property tests, simulation, file system, network"
-	@echo "make check    format, lint and the fast tests: before each commit"
+	@echo "make check    format, lint and the unit tests of make test: before each commit"
 	@echo "make lint     compiles sources and tests with Error Prone and NullAway"
 	@echo "make format   formats the sources"
 	@echo "make dist     builds target/safekit, a relocatable installation"
@@ -36,14 +41,19 @@ help:
 	@echo "make days     days of a random administrator, a part of soak: DAYS=500 from SEED=1 on PAIRS=10, or ONLY=7,9"
 	@echo "make sim      simulation: SEEDS=100000, or SEED=7 to replay one with its trace, STEPS=3,8 of it"
 
-test: prepare-test unit lab
+test: UNIT_OPTIONS = $(UNIT_QUICK)
+test: LAB_OPTIONS = $(LAB_QUICK)
+test test-all: prepare-test
+	rm -rf */target/surefire-reports
+	$(MAKE) unit lab UNIT_OPTIONS='$(UNIT_OPTIONS)' LAB_OPTIONS='$(LAB_OPTIONS)'
+	packaging/test-times
 
 # Installs what is missing on this machine before anything is built.
 prepare-demo prepare-test prepare-packages:
 	packaging/prepare $(@:prepare-%=%)
 
 unit:
-	$(SIDE_BY_SIDE) test
+	$(SIDE_BY_SIDE) test $(UNIT_OPTIONS)
 
 # Formatting is checked by a formatter that runs inside Maven, so Maven itself runs on JDK 25 here.
 formatted:
@@ -53,7 +63,7 @@ lint:
 	$(SIDE_BY_SIDE) -Plint test-compile
 
 check: formatted lint
-	$(SIDE_BY_SIDE) -q test -Dsim.seeds=200
+	$(SIDE_BY_SIDE) -q test $(UNIT_QUICK)
 
 format:
 	JAVA_HOME=$(JDK25) $(MVN) spotless:apply
@@ -84,7 +94,7 @@ try-packages: packages
 
 lab: prepare-test $(BUILT)
 	rm -f lab/target/failures.txt
-	mvn -B -pl lab test -Pacceptance $(if $(TEST),-Dtest=$(TEST)) \
+	mvn -B -pl lab test -Pacceptance $(LAB_OPTIONS) $(if $(TEST),-Dtest=$(TEST)) \
 	    $(if $(SEED),-Dadmin.seed=$(SEED)) $(if $(ACTS),-Dadmin.acts=$(ACTS)) \
 	    || { test ! -e lab/target/failures.txt || head -n 31 lab/target/failures.txt; exit 1; }
 

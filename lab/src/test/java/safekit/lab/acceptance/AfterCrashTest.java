@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.observe.Traces;
@@ -16,6 +17,7 @@ import safekit.lab.product.NotesModule;
  * application, and then leaves the fence alone.
  */
 @TakesMinutes
+@Tag("slow")
 class AfterCrashTest extends OnTwoNodes {
     private static final Duration CLEANED = Duration.ofSeconds(60);
     private static final String SERVED = "fuse.safekit";

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import safekit.lab.acceptance.PowerOffs.Victims;
@@ -16,6 +17,7 @@ import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** Programs that use a file system in their own ways work in the replicated directory. */
+@Tag("slow")
 class ApplicationsTest extends OnTwoNodes {
     private static final Duration LONG = Duration.ofMinutes(5);
     private static final NotesModule MODULE = NotesModule.quick();

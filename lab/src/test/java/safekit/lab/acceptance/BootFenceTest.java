@@ -2,6 +2,7 @@ package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.product.NotesModule;
 
@@ -9,6 +10,7 @@ import safekit.lab.product.NotesModule;
  * After a power cut nobody can change replicated data behind the product's back: a fence covers it
  * before the module runs (docs/generations.md).
  */
+@Tag("slow")
 class BootFenceTest extends OnTwoNodes {
     private static final String WRITES =
             "until [ -e enough ]; do { echo past > replicated/past && echo written; } 2>/dev/null;"

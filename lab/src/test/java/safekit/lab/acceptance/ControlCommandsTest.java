@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static safekit.lab.acceptance.CommandLineTest.refuses;
 import static safekit.lab.acceptance.CommandLineTest.says;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** The commands that control a running module, and what they refuse. */
+@Tag("slow")
 class ControlCommandsTest extends OnTwoNodes {
     ControlCommandsTest() {
         super(NotesModule.quick());

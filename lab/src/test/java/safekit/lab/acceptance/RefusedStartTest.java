@@ -3,12 +3,14 @@ package safekit.lab.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static safekit.lab.acceptance.CommandLineTest.refuses;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Cut;
 import safekit.lab.host.Outcome;
 import safekit.lab.product.NotesModule;
 
 /** The commands prim and second say at once what they refuse, and why. */
+@Tag("slow")
 class RefusedStartTest extends OnTwoNodes {
     private static final String START_OTHER =
             "Start node1 first: there safekit start -m notes,"

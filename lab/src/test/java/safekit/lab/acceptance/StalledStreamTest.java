@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.host.Await;
 import safekit.lab.host.Cut;
@@ -17,6 +18,7 @@ import safekit.lab.product.NotesModule;
  * on.
  */
 @TakesMinutes
+@Tag("slow")
 class StalledStreamTest extends OnTwoNodes {
     private static final int LOCK_SECONDS = 20;
     private static final int SEND_SECONDS = 5;

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.TestFactory;
 
 /** An application sees the same in a mounted directory as in a plain one. */
 class PosixTest {
+    private static final int OPERATIONS = Integer.getInteger("fsx.operations", 20_000);
+
     private static final int CASES = 36;
 
     @TestFactory
@@ -41,7 +43,7 @@ class PosixTest {
                     served.python(
                             "differential.py",
                             Long.toString(seed),
-                            "20000",
+                            Integer.toString(OPERATIONS),
                             served.mounted.toString(),
                             served.plain.toString());
             assertThat(output).as("seed %s", seed).startsWith("equal");
@@ -57,7 +59,7 @@ class PosixTest {
                     served.python(
                             "differential.py",
                             Long.toString(seed),
-                            "5000",
+                            Integer.toString(OPERATIONS / 4),
                             served.mounted.toString(),
                             served.plain.toString(),
                             "writeback");

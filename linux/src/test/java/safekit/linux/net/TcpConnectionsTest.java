@@ -93,15 +93,9 @@ class TcpConnectionsTest {
                     chain in { type nat hook prerouting priority dstnat; tcp dport 80 dnat to %s; }
                     chain out { type nat hook postrouting priority srcnat; ct status dnat masquerade; }
                 }'
-                """.formatted(family, target);
-        TestNetwork.command(
-                "ip",
-                "netns",
-                "exec",
-                network.namespace("a"),
-                "sh",
-                "-ec",
-                rules);
+                """
+                        .formatted(family, target);
+        TestNetwork.command("ip", "netns", "exec", network.namespace("a"), "sh", "-ec", rules);
     }
 
     private static int count(TestNetwork network, String text) throws Exception {
