@@ -1,6 +1,7 @@
 package safekit.core.generation;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -196,10 +197,23 @@ public record Meeting(Relation relation, Source source, Copy copy) {
     private static boolean unrelated(Standpoint self, Standpoint peer) {
         Tuple s = self.tuple();
         Tuple p = peer.tuple();
-        boolean strangers =
+        boolean otherNames =
                 (!s.peer().isEmpty() && !s.peer().equals(peer.name()))
                         || (!p.peer().isEmpty() && !p.peer().equals(self.name()));
+        boolean strangers = otherNames && Collections.disjoint(latestIds(s), latestIds(p));
         return strangers || !self.anchorHolds() || !peer.anchorHolds() || !haveCommonId(s, p);
+    }
+
+    /**
+     * The ids of a node's latest pairing and of the time since. Every pairing has a new id, so two
+     * nodes that share one of these were paired with each other, whatever their names are today.
+     * The history proves less: a node passes it on to the successor of its peer.
+     */
+    private static List<Long> latestIds(Tuple t) {
+        var latest = new ArrayList<>(t.offered());
+        latest.addAll(List.of(t.id(), t.base(), t.anchor()));
+        latest.removeIf(id -> id == 0);
+        return latest;
     }
 
     /** Whether the two nodes have ever held the same data, as far as they remember. */

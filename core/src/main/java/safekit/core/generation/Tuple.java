@@ -27,7 +27,8 @@ import safekit.core.base.Check;
  * @param lastRole the node's role when it was last paired
  * @param roleAtLastStop the node's role when its module last stopped, or would stop now without an
  *     order; only {@code defaultprim="lastprim"} needs it
- * @param peer the name of the other node; empty before the first pairing
+ * @param peer the name that the other node had at the latest pairing; empty before the first
+ *     pairing
  * @param directories a hash of what is replicated: directories, exclusions, access lists
  * @param anchor a number that each replicated directory carries too, in an extended attribute;
  *     another number there means that other data is mounted

@@ -149,6 +149,11 @@ public sealed interface Event {
     /** The running module gets other heartbeats, pulses or timeouts. */
     record HeartSet(long now, Settings.Hearing hearing) implements Event {}
 
+    /**
+     * The running module has moved to a cluster configuration in which its nodes have these names.
+     */
+    record NamesSet(long now, String name, String peerName) implements Event {}
+
     /** The configuration of the running module got a split-brain witness, or lost its last one. */
     record WitnessSet(long now, boolean configured) implements Event {}
 

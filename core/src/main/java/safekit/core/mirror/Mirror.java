@@ -69,6 +69,8 @@ public final class Mirror {
             case Event.Ordered ordered -> CommandRules.ordered(move, ordered);
             case Event.FailoverSet set -> move.s.failover = set.on();
             case Event.HeartSet set -> move.s.hearAs(set.hearing());
+            case Event.NamesSet set ->
+                    move.s.settings = move.s.settings.named(set.name(), set.peerName());
             case Event.WitnessSet set -> Silence.witnessSet(move.s, set.configured());
             case Event.WaitRule rule -> move.s.waitRule = rule.label();
             case Event.Untested untested -> StartRules.untested(move, untested.awaited());

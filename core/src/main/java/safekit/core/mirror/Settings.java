@@ -6,7 +6,7 @@ import safekit.core.generation.Standpoint;
 
 /**
  * What the configuration says about one mirror module on one node. While the module runs, only
- * {@link Hearing the heartbeats} can change.
+ * {@link Hearing the heartbeats} and the names of the nodes can change.
  *
  * @param node this node's position in the cluster; the peer is the other of the two nodes
  * @param name the name of this node
@@ -62,10 +62,19 @@ public record Settings(
 
     /** The same settings with other heartbeats. */
     Settings with(Hearing other) {
+        return with(name, peerName, other);
+    }
+
+    /** The same settings after a node was renamed. */
+    Settings named(String newName, String newPeerName) {
+        return with(newName, newPeerName, hearing());
+    }
+
+    private Settings with(String newName, String newPeerName, Hearing other) {
         return new Settings(
                 node,
-                name,
-                peerName,
+                newName,
+                newPeerName,
                 other.pulseNanos,
                 other.timeoutNanos,
                 other.lanTimeoutNanos,

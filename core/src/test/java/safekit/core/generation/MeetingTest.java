@@ -2,6 +2,7 @@ package safekit.core.generation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import safekit.core.generation.Meeting.Copy;
 import safekit.core.generation.Meeting.Relation;
@@ -122,5 +123,51 @@ class MeetingTest {
         Tuple plain = Tuple.empty(0).first(9).loggedIn(1);
         assertThat(plain.configured(SET).id()).isZero();
         assertThat(prim.configured(0).configured(SET).id()).isEqualTo(100);
+    }
+
+    private static Meeting meetAs(String name, Tuple one, String otherName, Tuple two) {
+        return Meeting.of(
+                new Standpoint(one, false, true, true, 0, name),
+                new Standpoint(two, false, true, true, 1, otherName));
+    }
+
+    @Test
+    void renaming_either_node_or_both_changes_no_result() {
+        Tuple offering = prim.minted(5).sending(3).step0(200, BOOT);
+        Tuple halfPaired = second.receiving().step1(offering, "node1", BOOT);
+        List<List<Tuple>> histories =
+                List.of(
+                        List.of(prim, second),
+                        List.of(prim.minted(5), second.stale()),
+                        List.of(prim, second.takenOver(6)),
+                        List.of(prim.minted(5), second.takenOver(6).stale()),
+                        List.of(prim.minted(5), second.receiving()),
+                        List.of(offering.minted(7), halfPaired),
+                        List.of(offering.minted(7), halfPaired.forced(8)),
+                        List.of(prim.forced(9), second),
+                        List.of(prim.minted(5), second.beginningAt(29)));
+        for (List<Tuple> pair : histories) {
+            Tuple one = pair.getFirst();
+            Tuple two = pair.getLast();
+            Meeting expected = meetAs("node1", one, "node2", two);
+            assertThat(expected.relation()).isNotEqualTo(Relation.UNRELATED);
+            assertThat(meetAs("alpha", one, "node2", two)).isEqualTo(expected);
+            assertThat(meetAs("node1", one, "beta", two)).isEqualTo(expected);
+            assertThat(meetAs("alpha", one, "beta", two)).isEqualTo(expected);
+            assertThat(meetAs("node2", one, "node1", two)).isEqualTo(expected);
+        }
+    }
+
+    /** The step counters of node2 and node3 have nothing to do with each other. */
+    @Test
+    void a_replaced_node_is_unrelated_to_its_former_peer_and_to_its_successor() {
+        Tuple offering = prim.minted(5).sending(3).step0(200, BOOT);
+        Tuple withThird = offering.step2("node3", BOOT);
+        Tuple third =
+                Tuple.empty(SET).receiving().step1(withThird, "node1", BOOT).step3().beginningAt(1);
+        assertThat(meetAs("node1", withThird, "node2", second).relation())
+                .isEqualTo(Relation.UNRELATED);
+        assertThat(meetAs("node3", third, "node2", second).relation())
+                .isEqualTo(Relation.UNRELATED);
     }
 }

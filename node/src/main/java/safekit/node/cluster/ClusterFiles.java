@@ -16,6 +16,8 @@ import java.util.zip.ZipOutputStream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.Check;
 import safekit.core.config.Parsed;
+import safekit.core.config.cluster.ClusterConfig;
+import safekit.core.config.cluster.ClusterReader;
 import safekit.core.config.xml.XmlBytes;
 import safekit.node.disk.DurableFile;
 
@@ -96,6 +98,10 @@ public final class ClusterFiles {
         return directory.resolve("former.key");
     }
 
+    private Path formerXml() {
+        return directory.resolve("former.xml");
+    }
+
     private Path applied() {
         return directory.resolve("applied");
     }
@@ -144,12 +150,25 @@ public final class ClusterFiles {
                 : null;
     }
 
+    /** The cluster before the one in effect; null when there was none. */
+    public @Nullable ClusterConfig readFormer() throws IOException {
+        if (!Files.exists(formerXml())) {
+            return null;
+        }
+        Parsed<ClusterConfig> former =
+                ClusterReader.read(formerXml().toString(), Files.readString(formerXml()));
+        return former.isUsable() ? former.usable() : null;
+    }
+
     /** Puts this cluster into effect, also after a restart. */
     public void writeApplied(Applied applied) throws IOException {
         Applied before = readApplied();
         byte[] former = before == null ? null : before.key().bytes();
         if (before != null && former != null && !before.key().equals(applied.key())) {
             DurableFile.writePrivately(formerKey(), keyText(former));
+        }
+        if (before != null && !before.xml().equals(applied.xml())) {
+            DurableFile.write(formerXml(), before.xml());
         }
         DurableFile.writePrivately(applied(), applied.print().getBytes(StandardCharsets.UTF_8));
     }
@@ -162,6 +181,7 @@ public final class ClusterFiles {
                     "cluster.zip",
                     "cluster.key",
                     "former.key",
+                    "former.xml",
                     "cluster_ip.xml",
                     "cluster.xml"
                 }) {

@@ -118,6 +118,7 @@ final class MirrorLinks implements ClusterMove.Module {
         edge.connect(heartbeats);
         loop.pulse(next.settings().pulseNanos());
         loop.raise(now -> new Event.HeartSet(now, next.settings().hearing()));
+        loop.raise(now -> new Event.NamesSet(now, next.nodeName(), next.peerName()));
         for (String ident : setup.settings().lanIdents()) {
             if (!next.settings().lanIdents().contains(ident)) {
                 parts.board().remove(LOCAL_ADDRESS + ident);

@@ -3,7 +3,6 @@ package safekit.node.table;
 import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,6 +20,7 @@ import safekit.core.config.module.service.Mode;
 import safekit.core.farm.MemberTable;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
+import safekit.node.cluster.ClusterFiles;
 import safekit.node.cluster.ClusterMembers;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
@@ -103,11 +103,13 @@ public final class MirrorPairs {
 
     private synchronized boolean update(Cluster applied) throws IOException {
         boolean news = false;
-        ClusterConfig before = known;
-        known = applied.config();
-        if (before != null && !before.equals(known)) {
-            rename(ClusterChange.of(before, known));
+        // The previous safeadmin may have ended before it stored the new names in the pairs.
+        ClusterConfig before =
+                known == null ? new ClusterFiles(home.cluster()).readFormer() : known;
+        if (before != null && !before.equals(applied.config())) {
+            rename(ClusterChange.of(before, applied.config()), applied.ownNode());
         }
+        known = applied.config();
         for (String name : modules.configured()) {
             ModuleConfig config = modules.readable(name);
             Heart heart = config == null ? null : config.heart();
@@ -120,14 +122,10 @@ public final class MirrorPairs {
      * Writes the new names of nodes into the stored pairs: a renamed node is still the node of its
      * pairs.
      */
-    private void rename(ClusterChange change) throws IOException {
+    private void rename(ClusterChange change, String own) throws IOException {
         for (String name : modules.configured()) {
             KeptPair kept = KeptPair.read(home.module(name));
-            var nodes = new ArrayList<String>();
-            for (String node : kept.nodes()) {
-                String next = change.next(node);
-                nodes.add(next.isEmpty() ? node : next);
-            }
+            List<String> nodes = MirrorPair.renamed(kept.nodes(), change, own);
             if (!nodes.equals(kept.nodes())) {
                 new KeptPair(nodes, kept.obstacle()).write(home.module(name));
             }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import safekit.core.config.cluster.ClusterChange;
 import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.cluster.Lan;
 import safekit.core.config.module.network.Heart;
@@ -74,6 +75,25 @@ public sealed interface MirrorPair {
             return new Nodes(reached);
         }
         return known.kept().isEmpty() ? asTold(known) : asKept(known);
+    }
+
+    /**
+     * The names of a stored pair after a change of the cluster. A node that has left keeps its
+     * name.
+     *
+     * @param own the new name of this node. It belongs to the pair even if its addresses changed
+     *     together with its name, so that it looks like a new machine
+     */
+    static List<String> renamed(List<String> kept, ClusterChange change, String own) {
+        List<String> gone = kept.stream().filter(change.leaving()::contains).toList();
+        boolean ownIsGone =
+                gone.size() == 1 && change.coming().contains(own) && !kept.contains(own);
+        var names = new ArrayList<String>();
+        for (String node : kept) {
+            String next = ownIsGone && gone.contains(node) ? own : change.next(node);
+            names.add(next.isEmpty() ? node : next);
+        }
+        return List.copyOf(names);
     }
 
     /** Says for an administrator which nodes each heartbeat reaches. */
