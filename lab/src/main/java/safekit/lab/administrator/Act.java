@@ -42,6 +42,10 @@ record Act(int number, Kind kind, int node, int choice, boolean both, Then then)
         REMOVE_KEY(false),
         /** Applies another cluster.xml on one node, which makes a new key. */
         CONFIGURE_CLUSTER(false),
+        /** Renames either node or both in the cluster.xml of one node, and applies it there. */
+        RENAME_NODES(false),
+        /** Applies any kind of cluster change on one node, then on the other, and restarts both. */
+        CHANGE_CLUSTER_AND_RESTART(true),
         /** Takes the cluster.zip of a node to the other one and applies it there. */
         COPY_CLUSTER(false),
         RESTART_DAEMON(true),

@@ -128,13 +128,54 @@ final class Administrator {
                 desk.key(node, act.kind() == Act.Kind.MAKE_KEY).orThrow();
                 yield configured(act.node(), node.attempt("config"));
             }
-            case CONFIGURE_CLUSTER -> {
+            case CONFIGURE_CLUSTER, RENAME_NODES -> {
                 changedCluster = act.node();
-                yield shortly(desk.configureCluster(node, act.choice() % 2 == 0));
+                yield shortly(desk.configureCluster(node, clusterChanges(act)));
             }
+            case CHANGE_CLUSTER_AND_RESTART -> alone ? IS_OFF : changeClusterAndRestart(act);
             case COPY_CLUSTER -> alone ? IS_OFF : shortly(desk.carryCluster(node, node(other)));
             default -> machine(act, node);
         };
+    }
+
+    /** What an act changes in cluster.xml. */
+    private static Set<Layout.Change> clusterChanges(Act act) {
+        List<Set<Layout.Change>> choices =
+                switch (act.kind()) {
+                    case CONFIGURE_CLUSTER -> List.of(Set.of(Layout.Change.THIRD_NODE), Set.of());
+                    case RENAME_NODES -> Layout.RENAMES;
+                    case CHANGE_CLUSTER_AND_RESTART -> Layout.ALL;
+                    default -> List.of(Set.of());
+                };
+        return choices.get(act.choice() % choices.size());
+    }
+
+    /**
+     * The choice of the act also says whether the module is stopped on the other node first, and
+     * whether the machines reboot or only their daemons restart.
+     */
+    private String changeClusterAndRestart(Act act) {
+        Node first = node(act.node());
+        Node second = node(1 - act.node());
+        int variant = act.choice() / Layout.ALL.size();
+        if (variant % 2 == 1) {
+            Outcome _ = second.attempt("stop");
+        }
+        if (!desk.isSameLayoutOnBoth()) {
+            // A pending rename comes first: a node is recognized by its name or by its address.
+            desk.carryCluster(first, second).orThrow();
+        }
+        changedCluster = act.node();
+        desk.configureCluster(first, clusterChanges(act)).orThrow();
+        desk.carryCluster(first, second).orThrow();
+        for (Node node : List.of(second, first)) {
+            node.endDaemon();
+            if (variant / 2 % 2 == 1) {
+                node.sh("sync -f .").orThrow();
+                node.host().powerOff();
+            }
+        }
+        return clusterChanges(act) + ": " + powerOn(0) + " | " + powerOn(1);
     }
 
     private String configured(int index, Outcome applied) {
@@ -177,7 +218,7 @@ final class Administrator {
     /** Starts the daemon, and the module if it was to run before. */
     private String powerOn(int index) {
         Node node = node(index);
-        node.boot();
+        desk.boot(node);
         situation.power(index, true);
         return situation.isStarted(index) ? shortly(node.attempt("start")) : DONE;
     }
@@ -209,8 +250,14 @@ final class Administrator {
         return Set.copyOf(lans.map(Lan::name).toList());
     }
 
-    /** Whether nothing connects the nodes during this act, because it restarts their last link. */
+    /**
+     * Whether nothing connects the nodes during this act, because it restarts their last link or
+     * gives them other addresses one after the other.
+     */
     boolean separatesMeanwhile(Act act) {
+        if (Layout.separates(clusterChanges(act))) {
+            return true;
+        }
         List<Lan> lans = pair.lab().lans();
         String lan = lans.get(act.choice() % lans.size()).name();
         return act.kind() == Act.Kind.RESTART_INTERFACE
@@ -242,7 +289,7 @@ final class Administrator {
         situation.heal();
         for (int index = 0; index < 2; index++) {
             if (!situation.isOn(index)) {
-                node(index).boot();
+                desk.boot(node(index));
                 situation.power(index, true);
             }
         }

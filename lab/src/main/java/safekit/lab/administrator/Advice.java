@@ -37,7 +37,8 @@ final class Advice {
             String place = step.group(1);
             String command = step.group(2).strip();
             for (Node node : nodes) {
-                boolean there = place == null ? node == asked : node.name().equals(place);
+                List<String> names = List.of(node.name(), Layout.otherName(nodes.indexOf(node)));
+                boolean there = place == null ? node == asked : names.contains(place);
                 if (there && !LOOKS.matcher(command).matches()) {
                     carryOut(node, command, typed);
                 }

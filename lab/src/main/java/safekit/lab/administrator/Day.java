@@ -20,7 +20,8 @@ final class Day {
             int node = random.nextInt(2);
             int choice = random.nextInt(CHOICES);
             boolean both = random.nextInt(4) == 0 && kind.isOrder();
-            Act.Then then = oneOf(Act.Then.class, random);
+            Act.Then drawn = oneOf(Act.Then.class, random);
+            Act.Then then = kind == Act.Kind.CHANGE_CLUSTER_AND_RESTART ? Act.Then.LOOKS : drawn;
             acts.add(new Act(number, kind, node, choice, both, then));
         }
         return List.copyOf(acts);

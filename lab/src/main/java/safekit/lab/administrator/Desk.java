@@ -6,38 +6,36 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import safekit.lab.host.Lan;
 import safekit.lab.host.Outcome;
-import safekit.lab.product.Clusters;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 import safekit.lab.product.Pair;
 
 /** The files that an administrator edits and carries from one node to the other. */
 final class Desk {
-    /** The number of a third machine, which is in the cluster but was never switched on. */
-    private static final int THIRD = 3;
-
-    /**
-     * A node counts as lost after about the usual time, but with a quarter of the messages: twenty
-     * daemons share the processors.
-     */
-    private static final String LANS = "<lans pulse=\"400ms\" mlost_count=\"5\" slost_count=\"4\">";
-
     private static final List<String> FILES = List.of("userconfig.xml", "modulekey.dat");
 
     private final Pair pair;
     private final String asDelivered;
 
+    /** The cluster.xml that each node has applied, by the name of its host. */
+    private final Map<String, Layout> layouts = new HashMap<>();
+
     /** Begins with the configuration of the module with which the pair was opened. */
     Desk(Pair pair) {
         this.pair = pair;
         this.asDelivered = read(userconfig(pair.node1()));
+        pair.nodes().forEach(this::addSpareAddresses);
         firstCluster();
     }
 
     private void firstCluster() {
-        configureCluster(pair.node1(), false).orThrow();
+        apply(pair.node1(), Layout.FIRST).orThrow();
         carryCluster(pair.node1(), pair.node2()).orThrow();
     }
 
@@ -117,23 +115,49 @@ final class Desk {
         return to.attempt("config");
     }
 
-    /** Applies a cluster of the two nodes, or of these and a third one, with a new key. */
-    Outcome configureCluster(Node node, boolean three) {
-        String cluster = Clusters.of(pair.lab(), pair.nodes()).replace("<lans>", LANS);
-        for (var lan : three ? pair.lab().lans() : List.<safekit.lab.host.Lan>of()) {
-            String second = pair.node2().host().address(lan) + "\"/>\n";
-            String third = "  <node name=\"node3\" addr=\"%s\"/>\n".formatted(lan.address(THIRD));
-            cluster = cluster.replace(second, second + third);
-        }
-        write(node.host().path(node.safevar().resolve("cluster/cluster.xml")), cluster);
+    /** Makes these changes to the cluster.xml that a node has, and applies it with a new key. */
+    Outcome configureCluster(Node node, Set<Layout.Change> changes) {
+        return apply(node, layout(node).toggled(changes));
+    }
+
+    private Outcome apply(Node node, Layout layout) {
+        write(node.host().path(node.safevar().resolve("cluster/cluster.xml")), layout.xml(pair));
+        layouts.put(node.name(), layout);
         return node.safekit("cluster", "config");
+    }
+
+    private Layout layout(Node node) {
+        return layouts.getOrDefault(node.name(), Layout.FIRST);
     }
 
     /** Copies the cluster of a node, with its key, to the other node and applies it there. */
     Outcome carryCluster(Node from, Node to) {
         Path zip = to.host().disk().resolve("cluster.zip");
         copy(from.host().path(from.safevar().resolve("cluster/cluster.zip")), to.host().path(zip));
+        layouts.put(to.name(), layout(from));
         return to.safekit("cluster", "config", zip.toString());
+    }
+
+    /** Whether both nodes have applied the same cluster.xml. */
+    boolean isSameLayoutOnBoth() {
+        return layout(pair.node1()).equals(layout(pair.node2()));
+    }
+
+    /** Switches a node on if it is off, gives it its spare addresses, and starts its daemon. */
+    void boot(Node node) {
+        if (!node.host().isOn()) {
+            node.host().powerOn();
+            addSpareAddresses(node);
+        }
+        node.boot();
+    }
+
+    private void addSpareAddresses(Node node) {
+        List<Lan> lans = pair.lab().lans();
+        for (int lan = 0; lan < lans.size(); lan++) {
+            String address = Layout.spareAddress(lans.get(lan), pair.nodes().indexOf(node));
+            node.sh("ip addr add %s/24 dev eth%d".formatted(address, lan)).orThrow();
+        }
     }
 
     /** Whether the two nodes have the same configuration and the same key of the module. */
@@ -180,8 +204,10 @@ final class Desk {
             pair.node2().stop().becomes("STOP NotReady");
             pair.node1().becomes("ALONE Ready");
         }
-        Path cluster = pair.node1().safevar().resolve("cluster/cluster.xml");
-        if (text(pair.node1(), cluster).contains("node" + THIRD)) {
+        if (Layout.separates(layout(pair.node1()).changes())) {
+            pair.bothStopped();
+        }
+        if (!layout(pair.node1()).equals(Layout.FIRST)) {
             firstCluster();
         }
         for (Node node : pair.nodes()) {

@@ -22,8 +22,8 @@ import safekit.lab.product.Pair;
  * Runs one day of an administrator while a client writes notes, and checks that: two nodes never
  * serve at once but for {@link Isolation}; the service never stands still for longer than the
  * timeouts explain while a node with complete data is to run; acts that need no interruption cause
- * none; no acknowledged note is lost; and once everything is repaired and started, the nodes are a
- * pair again.
+ * none; no acknowledged note is lost; the data never counts as unrelated; and once everything is
+ * repaired and started, the nodes are a pair again.
  */
 final class Trial {
     /**
@@ -36,6 +36,9 @@ final class Trial {
 
     /** How often the client writes and the watch looks. Many days run side by side. */
     private static final Duration PACE = Duration.ofMillis(200);
+
+    /** What a node logs when it takes the data of its peer for that of a stranger. */
+    private static final String UNRELATED = "Automatic synchronization cannot be applied<why>";
 
     private final Pair pair;
     private final Desk desk;
@@ -88,6 +91,7 @@ final class Trial {
             administrator.finishes();
             note(watch);
             becomesPair();
+            pair.nodes().forEach(node -> node.neverLogged(UNRELATED));
             look(watch);
             client.awaitProgress(takeover);
             client.stop();
