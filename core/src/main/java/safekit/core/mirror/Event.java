@@ -55,7 +55,7 @@ public sealed interface Event {
 
     /**
      * The peer says that it serves and does not understand this node. The message came from the
-     * peer's own address, but no key vouches for it.
+     * peer's own address, under the key of the latest pairing.
      */
     record RivalHeard(long now, Beat beat) implements Event {}
 

@@ -428,6 +428,11 @@ public final class MirrorState implements Cloneable {
         return session;
     }
 
+    /** The incarnation of the peer's process in the current session; 0 without a session. */
+    public long sessionPeer() {
+        return session == 0 ? 0 : peerIncarnation;
+    }
+
     /** Whether this node may take over. */
     public boolean grant() {
         return grant;

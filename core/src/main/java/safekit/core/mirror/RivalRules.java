@@ -5,12 +5,12 @@ import safekit.core.generation.Standpoint;
 
 /**
  * Ends a split brain of two nodes that refuse each other's heartbeats, because one of them got
- * another key or cluster while the network was cut. A node that serves then sends its status
- * without a seal as well, and the two choose as if they understood each other.
+ * another key or cluster while the network was cut. A node that serves then also sends its status
+ * under the key of their latest pairing, and the two choose as if they understood each other.
  *
- * <p>No key vouches for such a status. So it counts only on a node that serves and does not
- * understand its peer, only if it names an id of this node's data, and it can only make that node
- * yield (docs/generations.md, section 1).
+ * <p>That key may have been replaced for a reason. So such a status counts only on a node that
+ * serves and does not understand its peer, only if it names an id of this node's data, and it can
+ * only make that node yield (docs/generations.md, section 1).
  */
 final class RivalRules {
     private RivalRules() {}

@@ -50,7 +50,7 @@ public final class ClusterKey {
         return named(bytes, MODULE);
     }
 
-    private static ClusterKey named(byte[] bytes, String name) {
+    static ClusterKey named(byte[] bytes, String name) {
         Check.that(bytes.length == SIZE, "a key has 32 bytes");
         return new ClusterKey(bytes, name);
     }

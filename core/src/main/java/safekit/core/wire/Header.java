@@ -46,8 +46,14 @@ public record Header(
     /** The version that this code writes, except for kinds of message that have a newer one. */
     public static final int VERSION = 1;
 
-    /** The version of heartbeats and of the stream that carries them: their tuples count steps. */
-    public static final int NEWEST = 2;
+    /** The version of the stream: the tuples in it count steps. */
+    private static final int WITH_STEPS = 2;
+
+    /** The first version of heartbeats whose writer seals its status for a rival. */
+    static final int WITH_RIVAL_KEY = 3;
+
+    /** The version of heartbeats and of the status for a rival. */
+    public static final int NEWEST = WITH_RIVAL_KEY;
 
     /** The oldest version that this code reads. */
     public static final int OLDEST = 1;
@@ -61,9 +67,14 @@ public record Header(
     /** A header of our version. */
     public static Header ours(
             Identity from, Kind kind, int channel, long incarnation, long sequence) {
-        boolean grown = kind == Kind.BEAT || kind == Kind.RIVAL || kind == Kind.STREAM;
+        int version =
+                switch (kind) {
+                    case BEAT, RIVAL -> NEWEST;
+                    case STREAM -> WITH_STEPS;
+                    default -> VERSION;
+                };
         return new Header(
-                grown ? NEWEST : VERSION,
+                version,
                 OLDEST,
                 false,
                 kind,

@@ -1,27 +1,53 @@
 package safekit.core.wire;
 
 import java.nio.ByteBuffer;
+import safekit.core.base.Check;
+import safekit.core.bytes.Refusal;
 import safekit.core.bytes.Refused;
 import safekit.core.mirror.Beat;
 
 /**
  * Writes and reads the status that a serving node sends to a peer with another key or cluster
- * (docs/protocol/heartbeat.md). It is never sealed, so it must not be taken for a heartbeat.
+ * (docs/protocol/heartbeat.md). It is sealed with the {@link RivalKey}, which is older than the key
+ * in use, so it must not be taken for a heartbeat.
  */
 public final class RivalCodec {
     private RivalCodec() {}
 
-    /** Writes a datagram at the buffer's position. */
-    public static void datagram(ByteBuffer out, Identity me, int lan, long sequence, Beat beat) {
+    /** Writes a datagram at the buffer's position. The node must have been paired. */
+    public static void datagram(
+            ByteBuffer out, Identity me, int lan, long sequence, Beat beat, RivalKey key) {
+        Check.that(!(key instanceof RivalKey.None), "only a node that was paired has a rival");
         Header header = Header.ours(me, Kind.RIVAL, lan, beat.incarnation(), sequence);
-        Envelope.write(out, header, writer -> BeatCodec.write(writer, beat), Seals.none());
+        Envelope.write(out, header, writer -> BeatCodec.write(writer, beat), seals(key));
     }
 
     /** Reads the datagram between the buffer's position and limit. */
-    public static Beat open(ByteBuffer in, Identity me) throws Refused {
-        Envelope message = Envelope.open(in, me, Kind.RIVAL, Seals.none());
+    public static Beat open(ByteBuffer in, Identity me, RivalKey key, ReplayWindow window)
+            throws Refused {
+        if (key instanceof RivalKey.None) {
+            throw new Refused(
+                    Refusal.Reason.WRONG_KEY,
+                    "it comes from a rival, but this node was never paired");
+        }
+        Envelope message = Envelope.open(in, me, Kind.RIVAL, seals(key));
         Beat beat = BeatCodec.read(message.body());
         message.body().end("datagram");
+        // Only the peer's own messages may move the window: neither a forged one in the clear, nor
+        // one of this node that somebody sends back.
+        if (message.header().node() == me.node()) {
+            throw new Refused(
+                    Refusal.Reason.FOREIGN_NODE, "its sender has this node's position in the pair");
+        }
+        if (key instanceof RivalKey.Secret) {
+            window.accept(message.header());
+        }
         return beat;
+    }
+
+    private static Seals seals(RivalKey key) {
+        return key instanceof RivalKey.Secret(var secret)
+                ? Seals.with(ClusterKey.named(secret.toArray(), "key of the latest pairing"))
+                : Seals.none();
     }
 }

@@ -115,9 +115,9 @@ class BeatCodecTest {
         Beat beat = beat(new Random(3));
         byte[] ours = datagram(beat, 1, Seals.none());
         var next = ByteBuffer.allocate(ours.length + 5).order(ByteOrder.LITTLE_ENDIAN);
-        next.put(ours, 0, ours.length - 4).putShort(4, (short) 3);
+        next.put(ours, 0, ours.length - 4).putShort(4, (short) (Header.NEWEST + 1));
         assertThat(open(resigned(next.array()), Seals.none())).isEqualTo(beat);
-        next.putShort(6, (short) 3);
+        next.putShort(6, (short) (Header.NEWEST + 1));
         refused(resigned(next.array()), Seals.none(), Reason.TOO_NEW);
         next.putShort(4, (short) 0).putShort(6, (short) 0);
         refused(resigned(next.array()), Seals.none(), Reason.TOO_OLD);
@@ -129,7 +129,7 @@ class BeatCodecTest {
         byte[] ours = datagram(beat, 1, Seals.none());
         var next = ByteBuffer.allocate(ours.length + 8).order(ByteOrder.LITTLE_ENDIAN);
         next.put(ours, 0, Header.SIZE).putLong(9).put(ours, Header.SIZE, ours.length - Header.SIZE);
-        next.putShort(4, (short) 3).put(8, (byte) (Header.SIZE + 8));
+        next.putShort(4, (short) (Header.NEWEST + 1)).put(8, (byte) (Header.SIZE + 8));
         assertThat(open(resigned(next.array()), Seals.none())).isEqualTo(beat);
         next.putShort(4, (short) 1);
         refused(resigned(next.array()), Seals.none(), Reason.MALFORMED);

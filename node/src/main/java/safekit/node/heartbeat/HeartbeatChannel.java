@@ -10,22 +10,25 @@ final class HeartbeatChannel {
     final LanSocket socket;
     final ReplayWindow beats;
     final ReplayWindow resources;
+    final ReplayWindow rivals;
 
     HeartbeatChannel(int lan, Route route) {
-        this(lan, route, new ReplayWindow(), new ReplayWindow());
+        this(lan, route, new ReplayWindow(), new ReplayWindow(), new ReplayWindow());
     }
 
-    private HeartbeatChannel(int lan, Route route, ReplayWindow beats, ReplayWindow resources) {
+    private HeartbeatChannel(
+            int lan, Route route, ReplayWindow beats, ReplayWindow resources, ReplayWindow rivals) {
         this.lan = lan;
         this.route = route;
         this.beats = beats;
         this.resources = resources;
+        this.rivals = rivals;
         socket = new LanSocket(route.local());
     }
 
     /** The same heartbeat with other addresses. Beats that came here are refused there. */
     HeartbeatChannel on(int number, Route next) {
-        return new HeartbeatChannel(number, next, beats, resources);
+        return new HeartbeatChannel(number, next, beats, resources, rivals);
     }
 
     String ident() {

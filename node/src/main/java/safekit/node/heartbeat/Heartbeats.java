@@ -23,6 +23,7 @@ import safekit.core.wire.Identity;
 import safekit.core.wire.Kind;
 import safekit.core.wire.ResourcesCodec;
 import safekit.core.wire.RivalCodec;
+import safekit.core.wire.RivalKey;
 import safekit.core.wire.Seals;
 
 /**
@@ -44,6 +45,7 @@ public final class Heartbeats implements AutoCloseable {
     private final boolean[] present;
     private final Seals writing;
     private final Seals reading;
+    private final RivalKey derived;
     private final Drops drops;
     private final Selector selector;
     private final Thread thread;
@@ -75,6 +77,7 @@ public final class Heartbeats implements AutoCloseable {
         present = new boolean[routes.size()];
         writing = key == null ? Seals.none() : Seals.with(key);
         reading = key == null ? Seals.none() : Seals.with(key);
+        derived = RivalKey.derivedFrom(key);
         this.selector = selector;
         for (HeartbeatChannel channel : channels) {
             channel.socket.look(selector, channel);
@@ -134,7 +137,10 @@ public final class Heartbeats implements AutoCloseable {
 
     /** Sends a status that a peer with another key or cluster can read; returns at once. */
     public void tellRival(Beat beat) {
-        sendOnAll(lan -> RivalCodec.datagram(out, identity, lan, sequence, beat));
+        RivalKey key = listener.rivalKey();
+        if (!(key instanceof RivalKey.None)) {
+            sendOnAll(lan -> RivalCodec.datagram(out, identity, lan, sequence, beat, key));
+        }
     }
 
     /**
@@ -250,17 +256,27 @@ public final class Heartbeats implements AutoCloseable {
             if (kind == Kind.RESOURCES) {
                 listener.told(ResourcesCodec.open(in, identity, reading, channel.resources));
             } else if (kind == Kind.RIVAL && channel.socket.isFrom(channel.route.peer())) {
-                listener.rival(RivalCodec.open(in, identity));
+                openRival(channel, in);
             } else {
-                listener.heard(
-                        channel.ident(), BeatCodec.open(in, identity, reading, channel.beats));
+                Beat beat = BeatCodec.open(in, identity, reading, channel.beats);
+                listener.sharesRivalKey(beat.incarnation(), derived.sharedWithSenderOf(in));
+                listener.heard(channel.ident(), beat);
             }
         } catch (Refused refused) {
             refused(channel, refused.refusal());
         }
     }
 
-    private void refused(HeartbeatChannel channel, Refusal refusal) {
+    /** A refused status is only counted: the heartbeats beside it say what really differs. */
+    private void openRival(HeartbeatChannel channel, ByteBuffer in) {
+        try {
+            listener.rival(RivalCodec.open(in, identity, listener.rivalKey(), channel.rivals));
+        } catch (Refused refused) {
+            count(channel, refused.refusal());
+        }
+    }
+
+    private void count(HeartbeatChannel channel, Refusal refusal) {
         long count;
         synchronized (drops) {
             drops.count(refusal);
@@ -269,6 +285,10 @@ public final class Heartbeats implements AutoCloseable {
         if (count == 1) {
             listener.refused(channel.ident(), refusal);
         }
+    }
+
+    private void refused(HeartbeatChannel channel, Refusal refusal) {
+        count(channel, refusal);
         boolean peer = refusal.isSignOfLife() && channel.socket.isFrom(channel.route.peer());
         if (peer && System.nanoTime() - toldAt >= TELL_NANOS) {
             toldAt = System.nanoTime();

@@ -3,6 +3,7 @@ package safekit.node.heartbeat;
 import safekit.core.bytes.Refusal;
 import safekit.core.mirror.Beat;
 import safekit.core.wire.ResourcesCodec;
+import safekit.core.wire.RivalKey;
 
 /**
  * Receives what {@link Heartbeats} hears from the peer and finds out about the networks, on the
@@ -24,7 +25,15 @@ public interface Listener {
      */
     default void notUnderstood(Refusal refusal) {}
 
-    /** A peer that does not understand this node says that it serves. No key vouches for that. */
+    /** A beat of this incarnation of the peer shows that both nodes can derive this rival key. */
+    default void sharesRivalKey(long incarnation, RivalKey key) {}
+
+    /** The key for the status that rivals send each other. The sending thread asks too. */
+    default RivalKey rivalKey() {
+        return new RivalKey.None();
+    }
+
+    /** A peer that does not understand this node says that it serves. */
     default void rival(Beat beat) {}
 
     /** The local address of this heartbeat is gone, or there again. Also told at the start. */

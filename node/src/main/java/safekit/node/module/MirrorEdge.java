@@ -20,6 +20,7 @@ import safekit.core.failover.RuleSet;
 import safekit.core.failover.Verdict;
 import safekit.core.generation.SyncPolicy;
 import safekit.core.generation.Tuple;
+import safekit.core.message.Message;
 import safekit.core.mirror.Effect;
 import safekit.core.mirror.Event;
 import safekit.core.mirror.Mirror;
@@ -33,6 +34,7 @@ import safekit.linux.clock.BootClock;
 import safekit.node.address.Addresses;
 import safekit.node.check.Witnesses;
 import safekit.node.heartbeat.Heartbeats;
+import safekit.node.heartbeat.StoredRivalKey;
 import safekit.node.replication.Replication;
 import safekit.node.report.CopyResources;
 import safekit.node.report.RefusedTraffic;
@@ -57,6 +59,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
     private final PeerHardware hardware;
     private final StreamFigures figures;
     private final CopyResources copy;
+    private final StoredRivalKey rivalKey;
     private @Nullable Heartbeats heartbeats;
     private @Nullable RefusedTraffic refused;
     private Witnesses witnesses;
@@ -84,6 +87,15 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
         hardware = new PeerHardware(setup.home(), sender);
         figures = new StreamFigures(parts.board(), means.replication()::figures);
         copy = new CopyResources(parts.board(), means.replication()::progress);
+        rivalKey =
+                new StoredRivalKey(
+                        setup.home().userVar().resolve("rival.key"),
+                        !idle.tuple().peer().isEmpty(),
+                        problem -> parts.journal().write(Message.PRINT_EVENT.line(problem)));
+    }
+
+    StoredRivalKey rivalKey() {
+        return rivalKey;
     }
 
     /** Connects the heartbeats. They need this object, so they are opened after it. */
@@ -134,6 +146,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
         for (Effect effect : step.effects()) {
             execute(effect);
         }
+        rivalKey.inSessionWith(state.sessionPeer());
         parts.windows().show();
         if (begins) {
             parts.processes().begins();

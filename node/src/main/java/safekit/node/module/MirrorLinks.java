@@ -13,6 +13,7 @@ import safekit.core.mirror.Beat;
 import safekit.core.mirror.Event;
 import safekit.core.mirror.Settings;
 import safekit.core.wire.ResourcesCodec;
+import safekit.core.wire.RivalKey;
 import safekit.node.heartbeat.Heartbeats;
 import safekit.node.heartbeat.Listener;
 import safekit.node.heartbeat.Route;
@@ -234,6 +235,16 @@ final class MirrorLinks implements ClusterMove.Module {
         @Override
         public void notUnderstood(Refusal refusal) {
             unheard(setup.notUnderstood().sentence(setup.peerName(), refusal));
+        }
+
+        @Override
+        public void sharesRivalKey(long incarnation, RivalKey key) {
+            edge.rivalKey().heard(incarnation, key);
+        }
+
+        @Override
+        public RivalKey rivalKey() {
+            return edge.rivalKey().key();
         }
 
         @Override
