@@ -45,6 +45,12 @@ final class LinkConnection implements MessageChannel {
             LocalCodec.HEADER_BYTES + LocalCodec.LARGEST_BODY + Sealer.TAG;
 
     /**
+     * The largest message that is read before the caller has shown that it has the key. Callers
+     * send an empty one first; those of earlier releases begin with a request.
+     */
+    private static final int LARGEST_FIRST = 64 << 10;
+
+    /**
      * The idle time of TCP keepalive. With the two values below, the kernel notices within 14
      * seconds that a silent machine is gone.
      */
@@ -61,8 +67,12 @@ final class LinkConnection implements MessageChannel {
     private final LinkSeal outgoing;
     private final LinkSeal incoming;
 
-    private LinkConnection(SocketChannel socket, ClusterKey key, boolean calls)
+    /**
+     * @param limit for the whole handshake, in whatever pieces its bytes arrive
+     */
+    private LinkConnection(SocketChannel socket, ClusterKey key, boolean calls, Duration limit)
             throws IOException, Refused {
+        var deadline = new Deadline(limit, System.nanoTime());
         this.socket = socket;
         socket.configureBlocking(false);
         socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
@@ -75,12 +85,29 @@ final class LinkConnection implements MessageChannel {
         socket.register(readable, SelectionKey.OP_READ);
         socket.register(writable, SelectionKey.OP_WRITE);
         try {
-            ClusterKey agreed = greet(key, calls);
+            ClusterKey agreed = greet(key, calls, deadline);
             outgoing = new LinkSeal(agreed, calls);
             incoming = new LinkSeal(agreed, !calls);
+            if (calls) {
+                writeSealed(ByteBuffer.allocate(0));
+            } else {
+                int length = length(read(Integer.BYTES, deadline), LARGEST_FIRST);
+                decoder.add(incoming.open(read(length, deadline)));
+            }
         } catch (IOException | Refused | RuntimeException e) {
             close();
             throw e;
+        }
+    }
+
+    /** A time limit that began at {@code since}, a value of {@link System#nanoTime}. */
+    private record Deadline(Duration limit, long since) {
+        Duration left() throws SocketTimeoutException {
+            Duration left = limit.minusNanos(System.nanoTime() - since);
+            if (left.toMillis() <= 0) {
+                throw timeout(limit);
+            }
+            return left;
         }
     }
 
@@ -94,27 +121,29 @@ final class LinkConnection implements MessageChannel {
             socket.close();
             throw e;
         }
-        return new LinkConnection(socket, key, true);
+        return new LinkConnection(socket, key, true, PATIENCE);
     }
 
-    /** Answers a caller, who must have the same key. */
-    static LinkConnection answer(SocketChannel socket, ClusterKey key) throws IOException, Refused {
-        return new LinkConnection(socket, key, false);
+    /** Answers a caller. Returns when it has shown, within the limit, that it has the same key. */
+    static LinkConnection answer(SocketChannel socket, ClusterKey key, Duration limit)
+            throws IOException, Refused {
+        return new LinkConnection(socket, key, false, limit);
     }
 
     /**
      * Exchanges the greetings and returns the key of this connection. The side that is called
      * greets in any case: so the caller learns what does not fit.
      */
-    private ClusterKey greet(ClusterKey key, boolean calls) throws IOException, Refused {
+    private ClusterKey greet(ClusterKey key, boolean calls, Deadline deadline)
+            throws IOException, Refused {
         var exchange = new KeyExchange(keys());
         byte[] ours = LinkGreeting.ours(key.id(), exchange.open()).bytes();
         byte[] theirs;
         if (calls) {
             write(ByteBuffer.wrap(ours));
-            theirs = read(LinkGreeting.SIZE, PATIENCE);
+            theirs = read(LinkGreeting.SIZE, deadline);
         } else {
-            theirs = read(LinkGreeting.SIZE, PATIENCE);
+            theirs = read(LinkGreeting.SIZE, deadline);
             write(ByteBuffer.wrap(ours));
         }
         LinkGreeting greeting = LinkGreeting.read(theirs);
@@ -143,15 +172,19 @@ final class LinkConnection implements MessageChannel {
     public synchronized void send(LocalMessage message) throws IOException {
         asked = message instanceof Request;
         try {
-            byte[] sealed = outgoing.seal(LocalCodec.encode(message));
-            write(
-                    ByteBuffer.allocate(Integer.BYTES + sealed.length)
-                            .putInt(sealed.length)
-                            .put(sealed)
-                            .flip());
+            writeSealed(LocalCodec.encode(message));
         } catch (BadLocalMessage e) {
             throw new IOException(e.getMessage(), e);
         }
+    }
+
+    private void writeSealed(ByteBuffer plain) throws IOException {
+        byte[] sealed = outgoing.seal(plain);
+        write(
+                ByteBuffer.allocate(Integer.BYTES + sealed.length)
+                        .putInt(sealed.length)
+                        .put(sealed)
+                        .flip());
     }
 
     /**
@@ -163,11 +196,7 @@ final class LinkConnection implements MessageChannel {
         try {
             LocalMessage message = decoder.next();
             while (message == null) {
-                int length =
-                        ByteBuffer.wrap(read(Integer.BYTES, asked ? PATIENCE : FOR_EVER)).getInt();
-                if (length < Sealer.TAG || length > LARGEST) {
-                    throw new IOException("a message of %d bytes is refused".formatted(length));
-                }
+                int length = length(read(Integer.BYTES, asked ? PATIENCE : FOR_EVER), LARGEST);
                 decoder.add(incoming.open(read(length, PATIENCE)));
                 message = decoder.next();
             }
@@ -180,10 +209,18 @@ final class LinkConnection implements MessageChannel {
         }
     }
 
+    private static int length(byte[] prefix, int largest) throws IOException {
+        int length = ByteBuffer.wrap(prefix).getInt();
+        if (length < Sealer.TAG || length > largest) {
+            throw new IOException("a message of %d bytes is refused".formatted(length));
+        }
+        return length;
+    }
+
     private void write(ByteBuffer bytes) throws IOException {
         while (bytes.hasRemaining()) {
-            if (socket.write(bytes) == 0) {
-                await(writable, PATIENCE);
+            if (socket.write(bytes) == 0 && !await(writable, PATIENCE)) {
+                throw timeout(PATIENCE);
             }
         }
     }
@@ -191,28 +228,44 @@ final class LinkConnection implements MessageChannel {
     /** Reads so many bytes. The patience counts for each piece that arrives. */
     private byte[] read(int length, Duration patience) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(length);
-        while (bytes.hasRemaining()) {
-            int read = socket.read(bytes);
-            if (read < 0) {
-                throw new EOFException("the other node has closed the connection");
-            }
-            if (read == 0) {
-                await(readable, patience);
+        while (!fill(bytes)) {
+            if (!await(readable, patience) && !patience.equals(FOR_EVER)) {
+                throw timeout(patience);
             }
         }
         return bytes.array();
     }
 
-    private static void await(Selector selector, Duration patience) throws IOException {
+    /** Reads so many bytes, all of which must arrive before the deadline. */
+    private byte[] read(int length, Deadline deadline) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(length);
+        while (!fill(bytes)) {
+            boolean _ = await(readable, deadline.left());
+        }
+        return bytes.array();
+    }
+
+    /** Reads what has arrived, and returns whether the buffer is full. */
+    private boolean fill(ByteBuffer bytes) throws IOException {
+        if (socket.read(bytes) < 0) {
+            throw new EOFException("the other node has closed the connection");
+        }
+        return !bytes.hasRemaining();
+    }
+
+    /** Returns whether the socket became ready in this time. */
+    private static boolean await(Selector selector, Duration time) throws IOException {
         try {
             selector.selectedKeys().clear();
-            if (selector.select(patience.toMillis()) == 0 && !patience.equals(FOR_EVER)) {
-                throw new SocketTimeoutException(
-                        "it has not answered for %d s".formatted(patience.toSeconds()));
-            }
+            return selector.select(time.toMillis()) > 0;
         } catch (ClosedSelectorException closed) {
             throw new IOException("the connection was closed", closed);
         }
+    }
+
+    private static SocketTimeoutException timeout(Duration time) {
+        return new SocketTimeoutException(
+                "it has not answered for %d s".formatted(time.toSeconds()));
     }
 
     @Override

@@ -24,8 +24,17 @@ import safekit.node.local.RequestLoop;
 final class LinkServer implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(LinkServer.class.getName());
 
-    /** So many callers are served at the same time; others are turned away. */
+    /**
+     * So many authenticated callers are served at the same time; others are turned away. As many
+     * may be waiting to authenticate.
+     */
     private static final int MOST = 64;
+
+    /**
+     * How long a caller has to authenticate. One of an earlier release does that with its first
+     * request, which may wait for its connections to other nodes.
+     */
+    private static final Duration TO_AUTHENTICATE = Duration.ofSeconds(30);
 
     private static final String DEADLINE = "deadline=";
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -34,12 +43,20 @@ final class LinkServer implements AutoCloseable {
     private final ClusterKey key;
     private final Answer.Handler handler;
     private final Semaphore free = new Semaphore(MOST);
+    private final PendingCallers pending = new PendingCallers(MOST);
+    private final Duration toAuthenticate;
     private volatile boolean closed;
     private final ServerSocketChannel listener;
     private final Thread accepting;
 
     /** Begins to listen. While the port is taken, it tries again each second. */
     LinkServer(int port, ClusterKey key, Answer.Handler handler) throws IOException {
+        this(port, key, handler, TO_AUTHENTICATE);
+    }
+
+    LinkServer(int port, ClusterKey key, Answer.Handler handler, Duration toAuthenticate)
+            throws IOException {
+        this.toAuthenticate = toAuthenticate;
         this.address = new InetSocketAddress(port);
         this.key = key;
         this.handler = handler;
@@ -72,14 +89,11 @@ final class LinkServer implements AutoCloseable {
     }
 
     private void begin(SocketChannel socket) throws IOException {
-        if (!free.tryAcquire()) {
-            socket.close();
-            return;
-        }
+        pending.add(socket);
         try {
             Thread.ofPlatform().name("serve a node").daemon().start(() -> serve(socket));
         } catch (OutOfMemoryError noThread) {
-            free.release();
+            boolean _ = pending.remove(socket);
             socket.close();
             throw new IOException("no thread can be started", noThread);
         }
@@ -115,24 +129,36 @@ final class LinkServer implements AutoCloseable {
 
     private void serve(SocketChannel socket) {
         long connected = System.nanoTime();
-        try (LinkConnection connection = LinkConnection.answer(socket, key)) {
-            var user = new AtomicReference<>("");
-            RequestLoop.run(
-                    "a node",
-                    connection,
-                    new Answer(connection, user::get),
-                    (request, answer) -> {
-                        user.set(request.user()); // Who is not root there is not root here.
-                        return answerInTime(request, connected, answer);
-                    },
-                    () -> closed);
+        try (socket;
+                LinkConnection connection = LinkConnection.answer(socket, key, toAuthenticate)) {
+            if (pending.remove(socket) && free.tryAcquire()) {
+                try {
+                    answerRequests(connection, connected);
+                } finally {
+                    free.release();
+                }
+            }
         } catch (IOException | Refused e) {
             LOG.log(System.Logger.Level.DEBUG, "a connection ended: {0}", e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            free.release();
+            boolean _ = pending.remove(socket);
         }
+    }
+
+    private void answerRequests(LinkConnection connection, long connected)
+            throws IOException, InterruptedException {
+        var user = new AtomicReference<>("");
+        RequestLoop.run(
+                "a node",
+                connection,
+                new Answer(connection, user::get),
+                (request, answer) -> {
+                    user.set(request.user()); // Permission checks use the remote user's identity.
+                    return answerInTime(request, connected, answer);
+                },
+                () -> closed);
     }
 
     /** The port on which this server listens; -1 before it does. */
