@@ -27,8 +27,11 @@ public record MountTable(List<Mount> mounts) {
 
     static MountTable parse(String text) throws IOException {
         var mounts = new ArrayList<Mount>();
-        for (String line : text.lines().toList()) {
-            mounts.add(mount(line));
+        // Not String.lines(): the kernel does not escape a carriage return in a name.
+        for (String line : text.split("\n", -1)) {
+            if (!line.isEmpty()) {
+                mounts.add(mount(line));
+            }
         }
         return new MountTable(mounts);
     }
@@ -94,9 +97,8 @@ public record MountTable(List<Mount> mounts) {
      * container, for instance, the machine's /sys is still there below the container's own.
      */
     private boolean isHidden(Mount mount) {
-        Path point = Path.of(mount.point());
         for (Mount other : mounts) {
-            boolean above = !other.point().equals(mount.point()) && point.startsWith(other.point());
+            boolean above = isBelow(mount.point(), other.point());
             if (above && other.parent() == mount.parent() && other.id() != mount.parent()) {
                 return true;
             }
@@ -112,9 +114,12 @@ public record MountTable(List<Mount> mounts) {
 
     /** Mounts strictly below this path. */
     public List<Mount> below(Path path) {
-        String prefix = path.toString().equals("/") ? "/" : path + "/";
-        return mounts.stream()
-                .filter(mount -> mount.point().startsWith(prefix) && !mount.point().equals("/"))
-                .toList();
+        return mounts.stream().filter(mount -> isBelow(mount.point(), path.toString())).toList();
+    }
+
+    /** Compares text, because a mount point need not be a valid {@link Path} in every locale. */
+    private static boolean isBelow(String point, String directory) {
+        return !point.equals(directory)
+                && point.startsWith(directory.equals("/") ? "/" : directory + "/");
     }
 }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
@@ -51,7 +52,19 @@ public final class ScriptRunner {
             case ScriptOutput.ToFile(var file, var _) ->
                     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(file.toFile()));
         }
+        restoreLocale(builder.environment());
         builder.environment().putAll(script.environment());
         return builder.start();
+    }
+
+    /**
+     * The launcher runs Java with {@code LC_ALL=C.UTF-8}. Scripts and the applications that they
+     * start must get the locale that the administrator has chosen.
+     */
+    private static void restoreLocale(Map<String, String> environment) {
+        String original = environment.remove("SAFEKIT_LC_ALL");
+        if (original != null) {
+            environment.compute("LC_ALL", (_, _) -> original.isEmpty() ? null : original);
+        }
     }
 }

@@ -74,4 +74,16 @@ class MountTableTest {
                 .isInstanceOf(IOException.class)
                 .hasMessage("mountinfo: unknown line: nonsense");
     }
+
+    @Test
+    void a_mount_point_may_contain_any_bytes() throws Exception {
+        String odd =
+                """
+                40 20 0:60 / /run/a\rb rw - tmpfs tmpfs rw
+                41 20 0:61 / /run/Donn\351es rw - tmpfs tmpfs rw
+                """;
+        MountTable table = MountTable.parse(TEXT + odd);
+        assertThat(table.below(Path.of("/run"))).extracting(Mount::id).containsExactly(40, 41);
+        assertThat(table.top(Path.of("/run/a\rb"))).returns(40, Mount::id);
+    }
 }

@@ -52,14 +52,12 @@ public final class Main {
 
     /**
      * Ends safeadmin when one of its threads fails, because it would work only in part. systemd
-     * starts another one, which takes over the modules. Virtual threads answer one command each, so
-     * safeadmin can go on without them.
+     * starts another one, which takes over the modules. Exceptions in commands do not get here: see
+     * {@link safekit.node.local.CommandGuard}.
      */
     private static void broken(Thread thread, Throwable bug) {
         LOG.log(System.Logger.Level.ERROR, "internal error in thread " + thread.getName(), bug);
-        if (!thread.isVirtual()) {
-            Runtime.getRuntime().halt(BROKEN);
-        }
+        Runtime.getRuntime().halt(BROKEN);
     }
 
     private static void run(Home home) throws IOException {

@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import safekit.core.local.LocalMessage.Request;
 import safekit.node.local.Answer;
 import safekit.node.local.CommandFailed;
+import safekit.node.local.CommandGuard;
 import safekit.node.warden.Records;
 
 /**
@@ -81,7 +82,8 @@ public final class Commands implements Answer.Handler {
         }
     }
 
-    private int logged(Verb verb, Invocation call, Answer answer) throws CommandFailed {
+    private int logged(Verb verb, Invocation call, Answer answer)
+            throws IOException, CommandFailed {
         long entry = call.number("pid", 0);
         String text = call.has("text") ? call.text("text") : call.verb();
         if (call.author().contains("@")) { // It was given on another node.
@@ -94,7 +96,11 @@ public final class Commands implements Answer.Handler {
         return code;
     }
 
-    private static int run(Verb verb, Invocation call, Answer answer) {
+    private static int run(Verb verb, Invocation call, Answer answer) throws IOException {
+        return CommandGuard.answer((_, _) -> attempt(verb, call, answer), call.request(), answer);
+    }
+
+    private static int attempt(Verb verb, Invocation call, Answer answer) {
         try {
             return verb.run(call, answer);
         } catch (CommandFailed e) {

@@ -2,7 +2,6 @@ package safekit.node.disk;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -11,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import safekit.linux.file.PathBytes;
 import safekit.linux.sys.CallFailed;
 import safekit.linux.sys.Directories;
 import safekit.linux.sys.Scratch;
@@ -53,7 +53,7 @@ public final class FileTree {
     public static void copy(List<Path> files, Path from, Path to) throws IOException {
         Files.createDirectories(to);
         for (Path file : files) {
-            Path target = to.resolve(from.relativize(file).toString());
+            Path target = to.resolve(from.relativize(file));
             Files.createDirectories(parent(target));
             Files.copy(
                     file,
@@ -108,7 +108,7 @@ public final class FileTree {
     }
 
     private static byte[] absolute(Path path) {
-        return path.toAbsolutePath().toString().getBytes(StandardCharsets.UTF_8);
+        return PathBytes.of(path.toAbsolutePath());
     }
 
     /** Deletes a directory, but for one of its entries: when that exists, the two stay. */

@@ -22,6 +22,7 @@ import safekit.core.local.LocalMessage.Output;
 import safekit.core.local.LocalMessage.Request;
 import safekit.node.local.Answer;
 import safekit.node.local.CommandFailed;
+import safekit.node.local.CommandGuard;
 
 /**
  * Runs one command on several nodes of the cluster at the same time, and shows their answers one
@@ -159,6 +160,8 @@ final class SeveralNodes {
                                 2,
                                 "Error: the connection to %1$s ended before its answer (%2$s). What became of the command: safekit -H %1$s cmdlog%n"
                                         .formatted(node, e.getMessage())));
+            } catch (RuntimeException bug) { // This thread is outside the guard of the request.
+                said.add(Output.of(2, CommandGuard.report(request, bug) + "\n"));
             }
             return asksForState() ? ModuleState.NO_STATE : NOT_REACHED;
         }

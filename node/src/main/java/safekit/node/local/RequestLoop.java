@@ -37,7 +37,7 @@ public final class RequestLoop {
                 .start(() -> read(connection, requests, answer));
         Request request = requests.take().request();
         while (request != null && !ended.getAsBoolean()) {
-            connection.send(new Exit(handler.answer(request, answer)));
+            connection.send(new Exit(CommandGuard.answer(handler, request, answer)));
             request = requests.take().request();
         }
     }

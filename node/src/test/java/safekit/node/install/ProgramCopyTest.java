@@ -88,6 +88,39 @@ class ProgramCopyTest {
                 .endsWith("\n" + directory + "/safe/private/jre/bin/java\n");
     }
 
+    /** Stands in for a noexec mount or fapolicyd: what is copied to these places does not run. */
+    private void denyExecution(String places) throws IOException {
+        program(
+                "cp",
+                """
+                #!/bin/sh
+                /bin/cp "$@" || exit
+                for target; do :; done
+                case $target in %s) find "$target" -type f -exec chmod a-x {} + ;; esac
+                """
+                        .formatted(places));
+    }
+
+    @Test
+    void the_copy_is_made_below_safe_while_safevar_allows_no_programs() throws Exception {
+        denyExecution("*/var/program/*");
+        assertThat(run(""))
+                .startsWith(directory + "/safe/private/program/")
+                .endsWith("/jre/bin/java\n");
+        assertThat(directory.resolve("var/program")).isEmptyDirectory();
+        Files.delete(directory.resolve("cp"));
+        assertThat(run("")).startsWith(directory + "/var/program/");
+        assertThat(directory.resolve("safe/private/program")).isEmptyDirectory();
+    }
+
+    @Test
+    void the_installed_program_runs_when_no_copy_may() throws Exception {
+        denyExecution("*/program/*");
+        assertThat(run(""))
+                .contains("may not be executed (a noexec mount, or fapolicyd)")
+                .endsWith("\n" + directory + "/safe/private/jre/bin/java\n");
+    }
+
     @Test
     void a_copy_that_does_not_reach_the_disk_is_not_used() throws Exception {
         program("sync", "#!/bin/sh\necho 'sync: Input/output error' >&2\nexit 1\n");

@@ -1,12 +1,12 @@
 package safekit.replication.quarantine;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -19,6 +19,7 @@ import safekit.core.bytes.Bytes;
 import safekit.core.quarantine.Manifest;
 import safekit.core.quarantine.ManifestLine;
 import safekit.linux.file.LowerFile;
+import safekit.linux.file.PathBytes;
 import safekit.linux.sys.CallFailed;
 import safekit.linux.sys.OpenFlags;
 import safekit.linux.sys.Scratch;
@@ -80,7 +81,7 @@ public final class Restorer {
         Files.createDirectories(path.getParent());
         Path free = free(path, one.number());
         if (one.kind() == ManifestLine.Kind.SYMLINK) {
-            Files.createSymbolicLink(free, Path.of(text(one.target().toArray())));
+            Files.createSymbolicLink(free, PathBytes.toPath(one.target().toArray()));
             return 1;
         }
         content(free, one);
@@ -97,28 +98,30 @@ public final class Restorer {
      */
     private static Path free(Path path, int number) {
         return Files.exists(path, LinkOption.NOFOLLOW_LINKS)
-                ? path.resolveSibling(path.getFileName() + "." + number)
+                ? withSuffix(path, "." + number)
                 : path;
+    }
+
+    private static Path withSuffix(Path path, String suffix) {
+        var bytes = new ByteArrayOutputStream();
+        bytes.writeBytes(PathBytes.of(path));
+        bytes.writeBytes(suffix.getBytes(StandardCharsets.UTF_8));
+        return PathBytes.toPath(bytes.toByteArray());
     }
 
     private Path place(ManifestLine.Kept one) {
         Bytes root = manifest.roots().get(one.directory());
+        Path above =
+                root == null
+                        ? Path.of("directory" + one.directory())
+                        : PathBytes.toPath(root.toArray());
         Path place = to;
-        String above = root == null ? "directory" + one.directory() : text(root.toArray());
-        for (String name : (above + "/" + text(one.path().toArray())).split("/", -1)) {
-            place = name.isEmpty() ? place : place.resolve(name);
+        for (Path part : List.of(above, PathBytes.toPath(one.path().toArray()))) {
+            for (Path name : part) {
+                place = place.resolve(name);
+            }
         }
         return place;
-    }
-
-    /** Makes text of a name. Bytes that cannot be in a name on this system are replaced. */
-    private static String text(byte[] bytes) {
-        String text = new String(bytes, StandardCharsets.UTF_8);
-        try {
-            return Path.of(text).toString();
-        } catch (InvalidPathException inexpressible) {
-            return text.replaceAll("[^ -~]", "?");
-        }
     }
 
     private void content(Path file, ManifestLine.Kept one) throws IOException {
@@ -160,7 +163,7 @@ public final class Restorer {
         if (all.isEmpty()) {
             return;
         }
-        byte[] name = path.toString().getBytes(StandardCharsets.UTF_8);
+        byte[] name = PathBytes.of(path);
         int flags = OpenFlags.PATH | OpenFlags.NO_FOLLOW | OpenFlags.CLOSE_ON_EXEC;
         int descriptor =
                 safekit.linux.sys.Files.open(
@@ -170,7 +173,7 @@ public final class Restorer {
         }
         try {
             for (ManifestLine.Extended each : all) {
-                String shown = text(each.name().toArray());
+                String shown = new String(each.name().toArray(), StandardCharsets.UTF_8);
                 int result =
                         LowerFile.setExtended(
                                 descriptor, each.name().toArray(), each.value().toArray(), 0);

@@ -1,0 +1,33 @@
+package safekit.node.local;
+
+import java.io.IOException;
+import safekit.core.local.LocalMessage.Request;
+
+/**
+ * Confines an unexpected exception to the command that caused it. An exception that ends a thread
+ * ends the whole process, and with a module process the application.
+ */
+public final class CommandGuard {
+    private static final System.Logger LOG = System.getLogger(CommandGuard.class.getName());
+
+    private CommandGuard() {}
+
+    /** Runs the handler. An unexpected exception is logged and reported, with exit code 1. */
+    public static int answer(Answer.Handler handler, Request request, Answer answer)
+            throws IOException {
+        try {
+            return handler.answer(request, answer);
+        } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError bug) {
+            answer.error(report(request, bug));
+            return 1;
+        }
+    }
+
+    /** Logs the stack trace and returns the line for the caller. */
+    public static String report(Request request, Throwable bug) {
+        // Only the command's name: its options can hold keys.
+        String name = request.arguments().stream().findFirst().orElse("");
+        LOG.log(System.Logger.Level.ERROR, "internal error in the command " + name, bug);
+        return "Error: internal error: %s. Check the result with: safekit status".formatted(bug);
+    }
+}
