@@ -1,11 +1,15 @@
 package safekit.lab.acceptance;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import safekit.lab.host.Await;
+import safekit.lab.host.Outcome;
 import safekit.lab.product.NotesModule;
 
-/** SafeKit works whatever the host's locale is, and with SAFEVAR mounted {@code noexec}. */
+/** SafeKit on hosts with another locale, a restricted or broken SAFEVAR, and changing groups. */
 class HostSettingsTest extends OnTwoNodes {
     HostSettingsTest() {
         super(NotesModule.quick());
@@ -42,6 +46,7 @@ class HostSettingsTest extends OnTwoNodes {
     }
 
     @Test
+    @Tag("slow")
     void logs_work_when_safevar_is_mounted_noexec() {
         pair.bothStopped();
         node1.endDaemon();
@@ -53,5 +58,43 @@ class HostSettingsTest extends OnTwoNodes {
         node1.endDaemon();
         node1.sh("umount -l var").orThrow();
         node1.boot();
+    }
+
+    @Test
+    void a_log_that_cannot_be_written_is_reported_on_both_nodes_until_it_can() {
+        pair.bothStopped();
+        node1.endDaemon();
+        String files = "var/log.db var/modules/notes/log.db";
+        node1.sh("for each in %s; do rm -f $each*; mkdir $each; done".formatted(files)).orThrow();
+        node1.boot();
+        node1.prim().becomes("ALONE Ready");
+        for (String file : files.split(" ", -1)) {
+            String problem = "node1 cannot write " + node1.host().disk().resolve(file);
+            Await.until(problem, PROGRESS, () -> node2.safekit("status").out().contains(problem));
+        }
+        for (Outcome read : List.of(node1.safekit("cmdlog"), node1.attempt("log"))) {
+            assertThat(read.exit()).isEqualTo(1);
+            assertThat(read.err()).contains("log.db cannot be read");
+        }
+        node1.sh("rmdir " + files).orThrow();
+        Await.until(
+                "the problems have ended",
+                PROGRESS,
+                () -> !node2.safekit("status").out().contains("cannot write"));
+        assertThat(node1.safekit("cmdlog").out()).contains("lines of this log are lost");
+    }
+
+    /** The host's /etc/group is replaced by a mount in its own namespace. */
+    @Test
+    void the_group_safekit_counts_from_its_creation_until_its_removal() {
+        pair.bothStopped();
+        node1.sh("grep -v ^safekit: /etc/group >group && mount --bind group /etc/group").orThrow();
+        node1.sh("echo safekit:x:4711: >>group").orThrow();
+        String level = "setpriv --reuid=65534 --regid=65534 --groups=4711 safekit/safekit level";
+        Await.until("a member is answered", PROGRESS, () -> node1.sh(level).succeeded());
+        node1.sh("grep -v ^safekit: group >others && cat others >group").orThrow();
+        Await.until("the former member is refused", PROGRESS, () -> !node1.sh(level).succeeded());
+        assertThat(node1.sh("stat -c %a var/safeadmin.lock").out()).isEqualTo("600\n");
+        node1.sh("umount /etc/group").orThrow();
     }
 }

@@ -219,6 +219,7 @@ final class Daemon implements AutoCloseable {
     }
 
     private void register(Records records, KnownNodes nodes) {
+        problems.addSource("the command log", records::problems);
         installVerbs.register(commands);
         deliveries.register(commands);
         moduleVerbs.register(commands);
@@ -247,6 +248,7 @@ final class Daemon implements AutoCloseable {
     public LocalServer open() throws IOException {
         Reserve.of(home).beforeStart();
         Files.createDirectories(home.cluster());
+        FileModes.restrict(home, modules);
         installVerbs.recover();
         deliveries.recover();
         loadCluster(true);

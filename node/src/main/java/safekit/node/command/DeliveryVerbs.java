@@ -270,7 +270,8 @@ public final class DeliveryVerbs {
     }
 
     private Path archive(String module) throws IOException {
-        return Files.createDirectories(home.var().resolve("deliveries")).resolve(module + ".safe");
+        return FileTree.createPrivateDirectory(home.var().resolve("deliveries"))
+                .resolve(module + ".safe");
     }
 
     private void part(Invocation call, Answer answer) throws IOException, CommandFailed {
@@ -329,7 +330,9 @@ public final class DeliveryVerbs {
         }
         editions.begin(name, offer(call, comes && !modules.isInstalled(name)));
         if (comes) {
-            new Delivery(modules, module).put(archive, call.option("key"), mine.moduleId);
+            new Delivery(modules, module)
+                    .put(archive, call.option("key"), mine.moduleId)
+                    .forEach(answer::error);
             Files.delete(archive);
         }
         editions.fill(name, call.request().environment());

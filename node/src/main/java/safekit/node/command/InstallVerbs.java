@@ -220,6 +220,7 @@ public final class InstallVerbs {
                                     call.has("reinstall"),
                                     idsElsewhere.get());
                     answer.line("Module %s installed with id %d".formatted(name, done.id()));
+                    done.warnings().forEach(answer::error);
                     String source = "It was made from " + done.archive();
                     if (done.isBackup()) {
                         answer.error(

@@ -23,6 +23,7 @@ import safekit.node.install.CommandScript;
 import safekit.node.install.Modules;
 import safekit.node.local.Answer;
 import safekit.node.local.CommandFailed;
+import safekit.node.store.ModuleLog;
 import safekit.node.supervision.ModuleStates;
 import safekit.node.supervision.Supervisor;
 import safekit.node.warden.Records;
@@ -234,10 +235,14 @@ public final class StateVerbs {
         String name = modules.required(call.module()).name();
         inEnglish(call, answer);
         int count = call.number("count", DEFAULT_LINES);
-        records.log(name, count, call.has("verbose")).forEach(entry -> answer.line(entry.print()));
+        var entries = records.log(name, count, call.has("verbose"));
+        if (entries.isEmpty()) {
+            ModuleLog.requireReadable(modules.required(name).log());
+        }
+        entries.forEach(entry -> answer.line(entry.print()));
     }
 
-    private void commandLog(Invocation call, Answer answer) throws CommandFailed {
+    private void commandLog(Invocation call, Answer answer) throws IOException, CommandFailed {
         records.commandLog(call.number("count", DEFAULT_LINES)).forEach(answer::line);
     }
 

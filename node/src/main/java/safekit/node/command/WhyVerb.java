@@ -37,6 +37,7 @@ public final class WhyVerb {
         String at = call.option("at");
         ModuleLog.Transition found = records.transition(name, end(at));
         if (found.state() == 0) {
+            ModuleLog.requireReadable(modules.required(name).log());
             throw new CommandFailed(
                     "the log of the module %s tells no state%s"
                             .formatted(name, at == null ? "" : " until " + at));

@@ -7,8 +7,14 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import safekit.linux.file.PathBytes;
 import safekit.linux.sys.CallFailed;
@@ -42,8 +48,8 @@ public final class FileTree {
     }
 
     /**
-     * Copies files with their modes and dates. On return they are on the disk. The target can
-     * exist.
+     * Copies files with their modes, owners and dates, and the access rights of their directories.
+     * On return the files are on the disk. The target can exist.
      */
     public static void copy(Path from, Path to) throws IOException {
         copy(files(from), from, to);
@@ -62,6 +68,50 @@ public final class FileTree {
                     StandardCopyOption.REPLACE_EXISTING);
             sync(target);
         }
+        for (Path directory : directoriesOf(files, from)) {
+            copyAccess(directory, to.resolve(from.relativize(directory)));
+        }
+    }
+
+    /** The directories that hold these files, up to and including {@code top}; deepest first. */
+    public static List<Path> directoriesOf(List<Path> files, Path top) {
+        var directories = new TreeSet<Path>(Comparator.reverseOrder());
+        for (Path file : files) {
+            Path above = file.getParent();
+            while (above != null && above.startsWith(top) && directories.add(above)) {
+                above = above.getParent();
+            }
+        }
+        return List.copyOf(directories);
+    }
+
+    /**
+     * Makes {@code target} accessible to the same users as {@code source}: it gets its owner, group
+     * and mode, but stays writable for the owner only.
+     */
+    public static void copyAccess(Path source, Path target) throws IOException {
+        var access = Files.readAttributes(source, PosixFileAttributes.class);
+        var mode = new HashSet<>(access.permissions());
+        mode.remove(PosixFilePermission.GROUP_WRITE);
+        mode.remove(PosixFilePermission.OTHERS_WRITE);
+        var view = Files.getFileAttributeView(target, PosixFileAttributeView.class);
+        view.setGroup(access.group());
+        view.setPermissions(mode);
+        view.setOwner(access.owner());
+    }
+
+    /** Allows everybody who may read the file to execute it. */
+    public static void makeExecutable(Path file) throws IOException {
+        String mode = PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
+        Files.setPosixFilePermissions(
+                file, PosixFilePermissions.fromString(mode.replaceAll("r(.)-", "r$1x")));
+    }
+
+    /** Creates a directory that only its owner can enter, and its parents as usual. */
+    public static Path createPrivateDirectory(Path directory) throws IOException {
+        Files.createDirectories(directory);
+        return Files.setPosixFilePermissions(
+                directory, PosixFilePermissions.fromString("rwx------"));
     }
 
     /** Deletes the file or directory with everything below it, if it exists. */

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A lock on a file that only one process can have. The kernel releases it when the process ends,
- * however that ends. The file names the process. The process must not open the file again: closing
- * the second descriptor would release the lock (fcntl).
+ * however that ends. The file names the process, and only its owner may open it. The process must
+ * not open the file again: closing the second descriptor would release the lock (fcntl).
  */
 public final class ProcessLock implements AutoCloseable {
     private final FileChannel channel;
@@ -28,8 +28,8 @@ public final class ProcessLock implements AutoCloseable {
      * @param holder a line that names this process for those who find the lock taken
      */
     public static @Nullable ProcessLock acquire(Path file, String holder) throws IOException {
-        FileChannel channel =
-                FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        PrivateFile.ensure(file);
+        FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
         ProcessLock taken = null;
         try {
             FileLock lock = channel.tryLock();

@@ -24,11 +24,10 @@ final class ActiveTree {
         old = active.resolveSibling("." + module.name() + ".old");
     }
 
-    /** Makes an empty directory for the next configuration. */
+    /** Makes an empty directory for the next configuration; private until it is filled. */
     Path draft() throws IOException {
         FileTree.delete(draft);
-        Files.createDirectories(draft);
-        return draft;
+        return FileTree.createPrivateDirectory(draft);
     }
 
     /**

@@ -84,6 +84,9 @@ public final class Configuration {
         VirtualHosts.write(home, module, config, draft.resolve("bin"));
         Wrappers.write(module, config, draft.resolve("bin"));
         DurableFile.write(draft.resolve("conf/safeconf.xml"), ModuleXml.print(config));
+        // The values in userconfig.xml can be passwords.
+        FileTree.copyAccess(module.userconfig(), draft.resolve("conf/safeconf.xml"));
+        FileTree.copyAccess(module.current(), draft);
         Files.createDirectories(module.userVar());
         tree.swap();
         boolean taken = false;

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.ModuleConfig;
@@ -49,7 +50,7 @@ public final class Delivery {
         public static Content of(Home home, Modules modules, ModuleHome module)
                 throws IOException, CommandFailed {
             ModuleConfig edited = Configuration.readable(module, System.getenv());
-            Path sent = Files.createDirectories(home.var().resolve("deliveries"));
+            Path sent = FileTree.createPrivateDirectory(home.var().resolve("deliveries"));
             Path file = Files.createTempFile(sent, module.name(), ".sent");
             boolean packed = false;
             try {
@@ -84,12 +85,15 @@ public final class Delivery {
      *
      * @param id of the module, if it is not installed here. While another module has this id it
      *     gets a free one, and the two change when it is applied
+     * @return warnings for the administrator
      */
-    public void put(Path archive, @Nullable String key, int id) throws IOException, CommandFailed {
+    public List<String> put(Path archive, @Nullable String key, int id)
+            throws IOException, CommandFailed {
         Path draft = module.current().resolveSibling("." + module.name() + ".new");
         FileTree.delete(draft);
+        List<String> warnings;
         try {
-            ModuleArchive.unpack(archive, draft);
+            warnings = ModuleArchive.unpack(archive, draft);
             if (key != null) {
                 DurableFile.writePrivately(draft.resolve(KEY), Base64.getDecoder().decode(key));
             }
@@ -114,6 +118,7 @@ public final class Delivery {
             }
             modules.writeId(module, free);
         }
+        return warnings;
     }
 
     /**
@@ -128,6 +133,7 @@ public final class Delivery {
         Path draft = module.current().resolveSibling("." + module.name() + ".new");
         FileTree.delete(draft);
         try {
+            FileTree.createPrivateDirectory(draft);
             FileTree.copy(former, draft);
             FileTree.delete(draft.resolve("bin"));
             FileTree.delete(draft.resolve("conf"));

@@ -24,11 +24,11 @@ import safekit.node.local.Answer;
 import safekit.node.local.CommandFailed;
 
 /**
- * Keeps the last three configurations of each module that were applied, with their authors, as
+ * Keeps the last twenty configurations of each module that were applied, with their authors, as
  * {@code .safe} files in {@code SAFE/modules/lastconfig}.
  */
 public final class History {
-    private static final int KEPT = 3;
+    private static final int KEPT = 20;
     private static final DateTimeFormatter FILE_DATE =
             DateTimeFormatter.ofPattern("yyyy-MM-dd_HH-mm-ss");
     private static final String DATE = "\\d{4}-\\d\\d-\\d\\d_\\d\\d-\\d\\d-\\d\\d";

@@ -1,7 +1,6 @@
 package safekit.node.install;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -11,8 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.Parsed;
 import safekit.core.config.xml.XmlBytes;
@@ -43,7 +40,8 @@ public final class Installation {
      * @param isBackup whether that file is the backup of an uninstalled module, which has no key
      * @param hadChoice whether other files have the name that was given, too
      */
-    public record Installed(int id, Path archive, boolean isBackup, boolean hadChoice) {}
+    public record Installed(
+            int id, Path archive, boolean isBackup, boolean hadChoice, List<String> warnings) {}
 
     /**
      * Installs a {@code .safe} file under a name.
@@ -73,8 +71,9 @@ public final class Installation {
         }
         Path draft = module.current().resolveSibling("." + name + ".new");
         FileTree.delete(draft);
+        List<String> warnings;
         try {
-            ModuleArchive.unpack(archive, draft);
+            warnings = ModuleArchive.unpack(archive, draft);
             keepKey(module, draft);
             FileTree.delete(module.current());
             Files.createDirectories(FileTree.parent(module.current()));
@@ -86,25 +85,19 @@ public final class Installation {
         Files.createDirectories(module.userVar());
         modules.writeId(module, chosen);
         boolean isBackup = archive.startsWith(home.applicationModules().resolve(BACKUPS));
-        return new Installed(chosen, archive, isBackup, found.size() > 1);
+        return new Installed(chosen, archive, isBackup, found.size() > 1, warnings);
     }
 
     /** The userconfig.xml in a {@code .safe} file, which is searched as {@link #install} does. */
     public String template(String file) throws IOException, CommandFailed {
         Path archive = find(file).getFirst();
-        try (var zip = new ZipFile(archive.toFile())) {
-            ZipEntry entry = zip.getEntry("conf/userconfig.xml");
-            if (entry == null) {
-                throw new CommandFailed(archive + " holds no conf/userconfig.xml");
-            }
-            try (InputStream in = zip.getInputStream(entry)) {
-                Parsed<String> text = XmlBytes.decode(archive + ": " + entry, in.readAllBytes());
-                if (!text.isUsable()) {
-                    throw new CommandFailed(text.findings().getFirst().text());
-                }
-                return text.usable();
-            }
+        Parsed<String> text =
+                XmlBytes.decode(
+                        archive + ": conf/userconfig.xml", ModuleArchive.userconfig(archive));
+        if (!text.isUsable()) {
+            throw new CommandFailed(text.findings().getFirst().text());
         }
+        return text.usable();
     }
 
     /**

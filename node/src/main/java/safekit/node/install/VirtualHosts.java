@@ -37,7 +37,11 @@ final class VirtualHosts {
                             + " is missing, which <vhost> needs: this SafeKit was built without a C"
                             + " compiler");
         }
-        Path own = ownCopy(library, module);
+        Path own = ownCopy(library, module.userVar());
+        if (Files.isExecutable(library) && !Files.isExecutable(own)) { // SAFEVAR is noexec.
+            Files.delete(own);
+            own = ownCopy(library, home.safe().resolve("private/vhost"));
+        }
         for (VirtualHost.Name name : virtual.names()) {
             Path shown = module.virtualHostShown(name.when().word());
             String text =
@@ -57,13 +61,13 @@ final class VirtualHosts {
     }
 
     /**
-     * Copies the library into a directory of the module. The application has the library in use,
-     * and would crash when somebody copies another version of the product over the installed one.
+     * Copies the library into this directory. The application has the library in use, and would
+     * crash when somebody copies another version of the product over the installed one.
      */
-    private static Path ownCopy(Path library, ModuleHome module) throws IOException {
-        Path own = module.userVar().resolve(LIBRARY);
+    private static Path ownCopy(Path library, Path directory) throws IOException {
+        Path own = directory.resolve(LIBRARY);
         Path draft = own.resolveSibling(LIBRARY + ".new");
-        Files.createDirectories(module.userVar());
+        Files.createDirectories(directory);
         Files.copy(library, draft, StandardCopyOption.REPLACE_EXISTING);
         FileTree.sync(draft);
         Files.move(draft, own, StandardCopyOption.ATOMIC_MOVE);

@@ -3,7 +3,6 @@ package safekit.node.install;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Collectors;
 import safekit.core.base.ModuleState;
@@ -41,7 +40,8 @@ final class Wrappers {
     private void write(String what, String text) throws IOException {
         Path file = scripts.resolve(module.name() + "_" + what + "_wrapper.sh");
         Files.writeString(file, text);
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+        FileTree.copyAccess(module.userconfig(), file); // It holds the values of <var>.
+        FileTree.makeExecutable(file);
         FileTree.sync(file);
     }
 

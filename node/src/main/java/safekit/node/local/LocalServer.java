@@ -8,10 +8,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.GroupPrincipal;
-import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import safekit.node.disk.FileTree;
@@ -45,7 +42,7 @@ public final class LocalServer implements AutoCloseable {
         }
         Files.createDirectories(FileTree.parent(socket));
         ServerSocketChannel listener = listen(socket);
-        permit(socket);
+        SocketGroup.maintain(socket, listener::isOpen);
         return start(socket, listener, handler);
     }
 
@@ -76,20 +73,6 @@ public final class LocalServer implements AutoCloseable {
         } catch (IOException e) {
             return false;
         }
-    }
-
-    private static void permit(Path socket) throws IOException {
-        var view = Files.getFileAttributeView(socket, PosixFileAttributeView.class);
-        try {
-            GroupPrincipal group =
-                    socket.getFileSystem()
-                            .getUserPrincipalLookupService()
-                            .lookupPrincipalByGroupName("safekit");
-            view.setGroup(group);
-        } catch (UserPrincipalNotFoundException e) {
-            LOG.log(System.Logger.Level.DEBUG, "no group safekit: only root may connect");
-        }
-        view.setPermissions(PosixFilePermissions.fromString("rw-rw----"));
     }
 
     private void accept() {

@@ -97,6 +97,8 @@ final class ModuleParts {
      * Called before the thread that decides starts.
      */
     void start(ModuleProcess.Start start) throws IOException {
+        problems.addSource("the module log", () -> journal.problems(home.name()));
+        problems.addSource("the resource history", () -> store.problems(home.name()));
         scripts.pruneUserlogs();
         for (String name : List.of(UserSetting.CHECKER, UserSetting.ERRD)) {
             boolean off = Boolean.FALSE.equals(UserSetting.of(home, name).read());

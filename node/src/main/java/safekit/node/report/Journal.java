@@ -1,7 +1,9 @@
 package safekit.node.report;
 
+import java.util.List;
 import safekit.core.message.Level;
 import safekit.core.message.LogLine;
+import safekit.core.status.ReportedProblem;
 import safekit.core.why.StartLog;
 import safekit.node.store.Dates;
 import safekit.node.store.ModuleLog;
@@ -147,5 +149,10 @@ public final class Journal {
     /** Waits until all lines that were written before are in the file. */
     public void flush(long patienceMillis) {
         boolean _ = log.flush(patienceMillis);
+    }
+
+    /** What {@code safekit status} reports while the log cannot be written. */
+    public List<ReportedProblem> problems(String module) {
+        return log.problems(module);
     }
 }

@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import safekit.core.message.CommandLogLine;
+import safekit.core.status.ReportedProblem;
 
 /** The log of a node: one line for each command that changes something. Thread-safe. */
 public final class CommandLog implements AutoCloseable {
@@ -55,6 +56,11 @@ public final class CommandLog implements AutoCloseable {
     /** Waits until all lines that were written before are in the file. */
     public boolean flush(long timeoutMillis) {
         return database.flush(timeoutMillis);
+    }
+
+    /** What {@code safekit status} reports while the file cannot be written. */
+    public List<ReportedProblem> problems() {
+        return database.problems("");
     }
 
     @Override

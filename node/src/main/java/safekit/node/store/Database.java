@@ -18,6 +18,10 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
+import safekit.core.status.Matter;
+import safekit.core.status.ReportedProblem;
+import safekit.node.disk.FileTree;
+import safekit.node.disk.PrivateFile;
 
 /**
  * An SQLite file in WAL mode, written by one thread. A change is lost when the queue is full or the
@@ -32,6 +36,15 @@ final class Database implements AutoCloseable {
     private static final int BATCH = 500;
     private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
     private static final long RETRY_MILLIS = 1000;
+    private static final long PROBE_MILLIS = 2000;
+
+    /** A real write that changes nothing: it shows whether a failure has ended. */
+    private static final Change PROBE =
+            connection -> {
+                try (Statement statement = connection.createStatement()) {
+                    statement.execute("PRAGMA user_version = 0");
+                }
+            };
 
     private final Path file;
     private final List<String> schema;
@@ -43,6 +56,7 @@ final class Database implements AutoCloseable {
     private final AtomicLong lost = new AtomicLong();
 
     private volatile String whyLost = "too much at once";
+    private volatile @Nullable String failure;
     private final Thread writer;
     private volatile boolean closing;
     private @Nullable Connection connection;
@@ -111,6 +125,36 @@ final class Database implements AutoCloseable {
         }
     }
 
+    /** The problem for {@code safekit status} while the file cannot be written, else nothing. */
+    List<ReportedProblem> problems(String module) {
+        String cause = failure;
+        if (cause == null) {
+            return List.of();
+        }
+        String directory = "'" + FileTree.parent(file).toString().replace("'", "'\\''") + "'";
+        String inspect = "findmnt -o TARGET,OPTIONS,AVAIL,USE% -T " + directory;
+        var matter =
+                new Matter(
+                        Matter.Level.ATTENTION,
+                        module,
+                        ReportedProblem.NODE + " cannot write " + file,
+                        "New entries are lost until it can: " + cause,
+                        List.of(new Matter.Step("", "", inspect)));
+        return List.of(new ReportedProblem(matter, ReportedProblem.Impact.NONE));
+    }
+
+    /** Fails with the cause if the file exists and cannot be read. */
+    static void requireReadable(Path file) throws IOException {
+        if (Files.exists(file)) {
+            try (Connection connection = read(file);
+                    Statement statement = connection.createStatement()) {
+                statement.execute("SELECT count(*) FROM sqlite_master");
+            } catch (SQLException e) {
+                throw new IOException(file + " cannot be read: " + e.getMessage(), e);
+            }
+        }
+    }
+
     /** Queues a change; returns at once. */
     public void offer(Change change) {
         if (closing || !queue.offer(change)) {
@@ -153,7 +197,13 @@ final class Database implements AutoCloseable {
         var batch = new ArrayList<Change>();
         while (!closing) {
             try {
-                batch.add(queue.take());
+                Change next =
+                        failure == null
+                                ? queue.take()
+                                : queue.poll(PROBE_MILLIS, TimeUnit.MILLISECONDS);
+                if (next != null) {
+                    batch.add(next);
+                }
                 queue.drainTo(batch, BATCH - 1);
                 write(batch);
                 reached(batch);
@@ -197,6 +247,7 @@ final class Database implements AutoCloseable {
 
     private void lost(List<Change> batch, SQLException why) throws InterruptedException {
         whyLost = "" + why.getMessage();
+        failure = whyLost;
         lost.addAndGet(batch.stream().filter(change -> !(change instanceof Mark)).count());
         reached(batch);
         if (queue.isEmpty() && !closing) {
@@ -207,6 +258,9 @@ final class Database implements AutoCloseable {
     private void apply(List<Change> batch) throws SQLException {
         Connection open = connected();
         open.setAutoCommit(false);
+        if (failure != null) {
+            PROBE.apply(open);
+        }
         long untold = lost.get();
         if (untold > 0) {
             losses.tell(open, untold, whyLost);
@@ -220,11 +274,18 @@ final class Database implements AutoCloseable {
         }
         open.commit();
         lost.addAndGet(-untold);
+        failure = null;
     }
 
     private Connection connected() throws SQLException {
         Connection open = connection;
         if (open == null) {
+            try {
+                PrivateFile.ensure(
+                        file); // A reader could hold SQLite's locks and block all writes.
+            } catch (IOException e) {
+                throw new SQLException("unable to open the database: " + e, e);
+            }
             var config = new SQLiteConfig();
             config.setJournalMode(SQLiteConfig.JournalMode.WAL);
             config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);

@@ -1,5 +1,6 @@
 package safekit.node.store;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -10,6 +11,7 @@ import java.util.List;
 import safekit.core.message.Level;
 import safekit.core.message.LogLine;
 import safekit.core.message.Message;
+import safekit.core.status.ReportedProblem;
 import safekit.node.disk.FileTree;
 import safekit.node.systemd.SystemJournal;
 
@@ -69,9 +71,19 @@ public final class ModuleLog implements AutoCloseable {
         return database.flush(timeoutMillis);
     }
 
+    /** What {@code safekit status} reports while the file cannot be written. */
+    public List<ReportedProblem> problems(String module) {
+        return database.problems(module);
+    }
+
     @Override
     public void close() {
         database.close();
+    }
+
+    /** Fails with the cause if this log, or the command log, exists and cannot be read. */
+    public static void requireReadable(Path file) throws IOException {
+        Database.requireReadable(file);
     }
 
     /** The last {@code count} lines, oldest first. */

@@ -7,6 +7,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import safekit.core.status.ReportedProblem;
 
 /**
  * The resources of a module with their history, or the list of a node's installed modules.
@@ -77,6 +78,11 @@ public final class ResourceStore implements AutoCloseable {
     /** Waits until all values that were put before are in the file. */
     public boolean flush(long timeoutMillis) {
         return database.flush(timeoutMillis);
+    }
+
+    /** What {@code safekit status} reports while the file cannot be written. */
+    public List<ReportedProblem> problems(String module) {
+        return database.problems(module);
     }
 
     @Override

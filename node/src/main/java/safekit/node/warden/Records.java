@@ -1,7 +1,9 @@
 package safekit.node.warden;
 
+import java.io.IOException;
 import java.util.List;
 import safekit.core.message.CommandLogLine;
+import safekit.core.status.ReportedProblem;
 import safekit.node.store.LogEntry;
 import safekit.node.store.ModuleLog;
 
@@ -21,7 +23,12 @@ public interface Records {
     void clusterEvent(CommandLogLine line);
 
     /** The last lines of the command log as they are printed, oldest first. */
-    List<String> commandLog(int count);
+    List<String> commandLog(int count) throws IOException;
+
+    /** What {@code safekit status} reports while the command log cannot be written. */
+    default List<ReportedProblem> problems() {
+        return List.of();
+    }
 
     /** The last lines of a module's log, oldest first. */
     List<LogEntry> log(String module, int count, boolean verbose);

@@ -1,10 +1,12 @@
 package safekit.node.warden;
 
+import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Comparator;
 import java.util.List;
 import safekit.core.message.CommandLogLine;
 import safekit.core.message.Message;
+import safekit.core.status.ReportedProblem;
 import safekit.node.home.Home;
 import safekit.node.store.CommandLog;
 import safekit.node.store.Dates;
@@ -43,13 +45,19 @@ public final class StoredRecords implements Records, AutoCloseable {
     }
 
     @Override
-    public List<String> commandLog(int count) {
+    public List<ReportedProblem> problems() {
+        return commands.problems();
+    }
+
+    @Override
+    public List<String> commandLog(int count) throws IOException {
         boolean _ = commands.flush(FLUSH_MILLIS);
         try {
             return CommandLog.last(home.nodeLog(), count).stream()
                     .map(CommandLog.Entry::print)
                     .toList();
         } catch (SQLException unreadable) {
+            ModuleLog.requireReadable(home.nodeLog());
             return List.of();
         }
     }

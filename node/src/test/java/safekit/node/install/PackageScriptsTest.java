@@ -9,6 +9,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,7 @@ class PackageScriptsTest {
     @TempDir Path directory;
     private Path safe;
     private Path known;
+    private List<String> shell = List.of("sh");
 
     @BeforeEach
     void install() throws IOException {
@@ -55,6 +57,8 @@ class PackageScriptsTest {
         known = directory.resolve("var/modules/db");
         Files.createDirectories(directory.resolve("systemd"));
         program("bin/systemctl", SYSTEMCTL);
+        program("bin/getent", "[ -e \"$VAR/group\" ]\n");
+        program("bin/groupadd", "echo \"$*\" >>\"$VAR/group\"\n");
         program("safe/safekit", SAFEKIT);
         program("safe/private/bin/firewallcfg", "echo \"firewallcfg $*\" >>\"$CALLS\"\n");
         String replicates =
@@ -90,7 +94,8 @@ class PackageScriptsTest {
                         .replace("/opt/safekit", safe.toString())
                         .replace("/var/safekit", directory.resolve("var").toString())
                         .replace("/run/systemd/system", directory.resolve("systemd").toString());
-        var builder = new ProcessBuilder("sh", write("script", text).toString());
+        var builder = new ProcessBuilder(new ArrayList<>(shell));
+        builder.command().add(write("script", text).toString());
         builder.command().addAll(List.of(arguments));
         builder.environment().put("PATH", directory.resolve("bin") + ":" + System.getenv("PATH"));
         builder.environment().put("CALLS", directory.resolve("calls").toString());
@@ -183,5 +188,25 @@ class PackageScriptsTest {
         Files.delete(full);
         run("postrm", "purge");
         assertThat(directory.resolve("var")).doesNotExist();
+    }
+
+    @Test
+    void the_group_is_created_once() throws Exception {
+        assertThat(run("postinst", "configure", "").code()).isZero();
+        assertThat(run("postinst", "configure", "1.0").code()).isZero();
+        assertThat(directory.resolve("var/group")).hasContent("--system safekit");
+    }
+
+    @Test
+    void a_purge_empties_directories_that_are_mount_points() throws Exception {
+        Files.createDirectory(directory.resolve("var/lost+found"));
+        // The script runs in a mount namespace of its own.
+        String mounts = "mount --bind $VAR $VAR && mount --bind %1$s %1$s".formatted(safe);
+        shell = List.of("unshare", "-m", "sh", "-c", mounts + " && exec sh \"$@\"", "sh");
+        Outcome purge = run("postrm", "purge");
+        assertThat(purge.code()).as(purge.said()).isZero();
+        assertThat(purge.said()).doesNotContain("quarantine", "busy");
+        assertThat(safe).isEmptyDirectory();
+        assertThat(directory.resolve("var").toFile().list()).containsExactly("lost+found");
     }
 }

@@ -1,0 +1,76 @@
+package safekit.node.local;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.GroupPrincipal;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipalNotFoundException;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Lets root and the group {@code safekit} connect to a socket, and follows the group when it is
+ * created, renumbered or deleted while safeadmin runs.
+ */
+final class SocketGroup {
+    private static final System.Logger LOG = System.getLogger(SocketGroup.class.getName());
+    private static final Path LOCAL_GROUPS = Path.of("/etc/group");
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+    /** A directory service such as LDAP is asked once in this many polls. */
+    private static final int POLLS_PER_LOOKUP = 60;
+
+    private SocketGroup() {}
+
+    /** Sets the socket's group now, and keeps it current while {@code open} is true. */
+    static void maintain(Path socket, BooleanSupplier open) throws IOException {
+        long modified = lastModified();
+        apply(socket);
+        Thread.ofPlatform().name("socket group").daemon().start(() -> poll(socket, open, modified));
+    }
+
+    private static long lastModified() {
+        return LOCAL_GROUPS.toFile().lastModified();
+    }
+
+    private static void poll(Path socket, BooleanSupplier open, long applied) {
+        long seen = applied;
+        for (long polls = 1; open.getAsBoolean(); polls++) {
+            long modified = lastModified();
+            if (modified != seen || polls % POLLS_PER_LOOKUP == 0) {
+                seen = modified;
+                try {
+                    apply(socket);
+                } catch (IOException e) {
+                    LOG.log(
+                            System.Logger.Level.WARNING,
+                            "the group safekit is not applied: {0}",
+                            e);
+                }
+            }
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        }
+    }
+
+    private static void apply(Path socket) throws IOException {
+        var view = Files.getFileAttributeView(socket, PosixFileAttributeView.class);
+        var accounts = socket.getFileSystem().getUserPrincipalLookupService();
+        String mode;
+        try {
+            GroupPrincipal group = accounts.lookupPrincipalByGroupName("safekit");
+            if (!view.readAttributes().group().equals(group)) {
+                view.setGroup(group);
+            }
+            mode = "rw-rw----";
+        } catch (UserPrincipalNotFoundException e) {
+            mode = "rw-------"; // The number of a deleted group may be given to another one.
+        }
+        var permissions = PosixFilePermissions.fromString(mode);
+        if (!view.readAttributes().permissions().equals(permissions)) {
+            view.setPermissions(permissions);
+        }
+    }
+}
