@@ -40,7 +40,7 @@ public final class Main {
         List<String> words = Arrays.asList(arguments);
         Path safe = Path.of(words.get(0));
         Path var = Path.of(words.get(1));
-        System.exit(run(safe, var, words.subList(2, words.size())));
+        System.exit(run(safe, var, OnNodes.normalize(words.subList(2, words.size()))));
     }
 
     private static int run(Path safe, Path var, List<String> arguments)

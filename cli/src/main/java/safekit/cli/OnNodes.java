@@ -1,10 +1,11 @@
 package safekit.cli;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
 /**
- * Reads {@code -H nodes} in front of a command, which then runs on these nodes of the cluster and
+ * Reads the option {@code -H nodes} of a command, which then runs on these nodes of the cluster and
  * not only on this one. {@code -E AM} in place of a command gives them the configuration of a
  * module, and {@code -G} that of the cluster.
  */
@@ -13,6 +14,48 @@ final class OnNodes {
     private static final Set<String> DELIVER = Set.of("-E", "-G");
 
     private OnNodes() {}
+
+    /**
+     * Moves the option to the front, where the other methods expect it. {@code config -E} and
+     * {@code config -G} are other spellings of {@code -E} and {@code -G}.
+     */
+    static List<String> normalize(List<String> arguments) {
+        for (int at = 0; at < arguments.size() && !arguments.get(at).equals("--"); at++) {
+            String word = arguments.get(at);
+            boolean joined = word.startsWith(OPTION + "=");
+            if ((joined || word.equals(OPTION)) && !isValue(arguments, at)) {
+                int end = joined ? at + 1 : at + 2;
+                if (end > arguments.size()) {
+                    return List.of(OPTION); // command() reports that the nodes are missing.
+                }
+                var words = new ArrayList<>(arguments);
+                words.subList(at, end).clear();
+                if (words.size() > 1
+                        && words.getFirst().equals("config")
+                        && DELIVER.contains(words.get(1))) {
+                    words.removeFirst();
+                }
+                String nodes = joined ? word.substring(OPTION.length() + 1) : arguments.get(at + 1);
+                words.addAll(0, List.of(OPTION, nodes));
+                return words;
+            }
+        }
+        return arguments;
+    }
+
+    /** Whether this word is the value of the option before it, as in {@code -argregex -H}. */
+    private static boolean isValue(List<String> arguments, int at) {
+        if (at < 2) {
+            return false;
+        }
+        String before = arguments.get(at - 1);
+        try {
+            return CommandTable.find(arguments).options().stream()
+                    .anyMatch(option -> option.name().equals(before) && !option.label().isEmpty());
+        } catch (UsageError noCommand) {
+            return false; // The caller reports it when it looks the command up.
+        }
+    }
 
     /** The command without the option. */
     static List<String> command(List<String> arguments) throws UsageError {

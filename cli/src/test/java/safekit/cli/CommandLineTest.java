@@ -290,4 +290,25 @@ class CommandLineTest {
         String err = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
         return new Result(process.waitFor(), out, err);
     }
+
+    @Test
+    void the_nodes_may_be_named_anywhere() throws IOException, InterruptedException {
+        assertThat(safekit("config", "-H", "a,b", "-E").err()).contains("-E: it needs AM");
+        for (String[] each :
+                new String[][] {
+                    {"config -H a,b -E db", "-H a,b -E db"},
+                    {"-H a,b config -E db", "-H a,b -E db"},
+                    {"-E db -H a,b", "-H a,b -E db"},
+                    {"-G -H=*", "-H * -G"},
+                    {"module -H a list", "-H a module list"},
+                    {"config -m db -H a", "-H a config -m db"},
+                    {"state -lq -H a -m db", "-H a state -lq -m db"},
+                    {"kill -argregex -H -name x", "kill -argregex -H -name x"},
+                    {"printi -m db -- -H a", "printi -m db -- -H a"},
+                    {"state -H", "-H"}
+                }) {
+            assertThat(OnNodes.normalize(List.of(each[0].split(" ", -1))))
+                    .containsExactly(each[1].split(" ", -1));
+        }
+    }
 }

@@ -162,6 +162,8 @@ public enum Message {
     /** Another program removed our rules or an address, or somebody made the interface anew. */
     BALANCING_RESTORED(920, E, "vipd", "Load balancing restored: <reason>"),
     BALANCING_FAILED(921, E, "vipd", "Load balancing fails: <reason>"),
+    FARM_NODE_UNREACHABLE(
+            922, E, "vipd", "Farm node <node> is unreachable: no heartbeat on any network"),
     CHECKER_ENDED(930, E, "checker", "Checker <program> of <resource> ended by itself: <how>"),
     CHECKER_KILLED(931, E, "checker", "Checker <program> of <resource> did not end and was killed"),
     /**

@@ -226,7 +226,7 @@ class CommandLineTest extends OnTwoNodes {
         assertThat(node1.safekit("cmdlog", "-s", "2").out())
                 .matches(
                         date
-                                + "\\|   safekit \\|    notes \\| +\\d+ \\| START \\| swap -m notes\n"
+                                + "\\|   safekit \\|    notes \\| +\\d+ \\| START \\| swap -m notes \\(root\\)\n"
                                 + date
                                 + "\\|           \\|          \\| +\\d+ \\|   END \\| 1\n");
         node1.order("config");

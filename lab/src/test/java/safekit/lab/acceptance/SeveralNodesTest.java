@@ -93,7 +93,9 @@ class SeveralNodesTest extends OnTwoNodes {
                 .contains("so all nodes keep the one that they had");
         assertThat(node1.sh("cat " + FILE).out()).isEqualTo(before);
         assertThat(node1.attempt("confinfo").out()).isEqualTo(active);
-        assertThat(node1.safekit("cmdlog").out()).contains("-E notes, taken back (root@node2)");
+        assertThat(node1.safekit("cmdlog").out())
+                .containsPattern(
+                        "-E notes, taken back \\(root@node2\\)\n(.* cluster .*\n)*.* END \\| 1\n");
         edit(node2, " failover=\"off\"", " failover=\"on\"");
         everywhere(node2, "-E", "notes").orThrow();
     }

@@ -27,7 +27,9 @@ public final class MountCalls {
     private static final int NO_FOLLOW = 0x8;
     private static final int ATTRIBUTES_SIZE = 32;
 
-    private static final ColdCall SYSCALL = ColdCall.of("syscall", 6);
+    private static final ColdCall OPEN_TREE_CALL = ColdCall.ofSystemCall("open_tree", 6);
+    private static final ColdCall MOVE_MOUNT_CALL = ColdCall.ofSystemCall("move_mount", 6);
+    private static final ColdCall MOUNT_SETATTR_CALL = ColdCall.ofSystemCall("mount_setattr", 6);
     private static final ColdCall UMOUNT = ColdCall.of("umount2", 2);
     private static final ColdCall MOUNT = ColdCall.of("mount", 5);
     private static final ColdCall CLOSE = ColdCall.of("close", 1);
@@ -40,7 +42,8 @@ public final class MountCalls {
     static int cloneTree(Path path) throws CallFailed {
         try (Arena arena = Arena.ofConfined()) {
             long name = arena.allocateFrom(path.toString()).address();
-            return SYSCALL.run(OPEN_TREE, CURRENT_DIRECTORY, name, CLONE_CLOSED_ON_EXEC, 0, 0);
+            return OPEN_TREE_CALL.run(
+                    OPEN_TREE, CURRENT_DIRECTORY, name, CLONE_CLOSED_ON_EXEC, 0, 0);
         }
     }
 
@@ -54,7 +57,7 @@ public final class MountCalls {
             attributes.set(ValueLayout.JAVA_LONG, 0, set);
             attributes.set(ValueLayout.JAVA_LONG, 8, clear);
             attributes.set(ValueLayout.JAVA_LONG, 16, propagation);
-            SYSCALL.run(
+            MOUNT_SETATTR_CALL.run(
                     MOUNT_SETATTR,
                     tree,
                     arena.allocateFrom("").address(),
@@ -67,7 +70,7 @@ public final class MountCalls {
     /** Mounts a detached copy at {@code path}. */
     static void attach(int tree, Path path) throws CallFailed {
         try (Arena arena = Arena.ofConfined()) {
-            SYSCALL.run(
+            MOVE_MOUNT_CALL.run(
                     MOVE_MOUNT,
                     tree,
                     arena.allocateFrom("").address(),

@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Reads and changes packet filters of the calling thread's network namespace, by the {@code nft}
@@ -16,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 public final class Nft {
     private static final List<String> PLACES =
             List.of("/usr/sbin/nft", "/sbin/nft", "/usr/bin/nft");
-    private static final long PATIENCE_SECONDS = 30;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private Nft() {}
 
@@ -51,40 +53,54 @@ public final class Nft {
                         .orElseThrow(
                                 () -> new IOException("the command nft (nftables) is missing")));
         command.addAll(List.of(words));
+        return run(command, input, TIMEOUT);
+    }
+
+    /** Runs the command and returns its output. It is killed when the timeout has passed. */
+    static String run(List<String> command, String input, Duration timeout) throws IOException {
         Process nft = new ProcessBuilder(command).redirectErrorStream(true).start();
-        // Reading the output has no deadline of its own.
+        // Writing and reading have no deadline of their own. Killing the process ends both.
+        var timedOut = new AtomicBoolean();
         var _ =
                 nft.onExit()
-                        .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                        .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                         .exceptionally(
                                 _ -> {
-                                    nft.destroyForcibly();
+                                    timedOut.set(true);
+                                    nft.toHandle().destroyForcibly();
                                     return nft;
                                 });
         try (var to = nft.getOutputStream()) {
             to.write(input.getBytes(StandardCharsets.UTF_8));
         } catch (IOException endedEarly) {
             // The output tells why it failed.
-            return answer(nft);
+            return answer(nft, timedOut, timeout);
         }
-        return answer(nft);
+        return answer(nft, timedOut, timeout);
     }
 
-    private static String answer(Process nft) throws IOException {
-        String told = new String(nft.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    private static String answer(Process nft, AtomicBoolean timedOut, Duration timeout)
+            throws IOException {
+        String output = new String(nft.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        boolean ended;
         try {
-            if (!nft.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-                nft.destroyForcibly();
-                throw new IOException("nft does not end");
-            }
-        } catch (InterruptedException ended) {
+            ended = nft.waitFor(TIMEOUT);
+        } catch (InterruptedException e) {
             nft.destroyForcibly();
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while nft ran", ended);
+            throw new IOException("interrupted while nft ran", e);
         }
-        if (nft.exitValue() != 0) {
-            throw new IOException("nft refuses: " + told.strip());
+        if (ended && nft.exitValue() == 0) {
+            return output;
         }
-        return told;
+        if (!ended || timedOut.get()) {
+            throw new IOException(
+                    "nft did not finish within %d ms and was killed; is the machine overloaded?"
+                            .formatted(timeout.toMillis()));
+        }
+        throw new IOException(
+                output.isBlank()
+                        ? "nft ended with exit code %d and no message".formatted(nft.exitValue())
+                        : "nft refuses: " + output.strip());
     }
 }

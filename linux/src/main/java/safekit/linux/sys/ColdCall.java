@@ -11,15 +11,23 @@ public final class ColdCall {
     private final MethodHandle handle;
     private final int arity;
 
-    private ColdCall(String name, int arity) {
+    private ColdCall(String function, String name, int arity) {
         this.name = name;
         this.arity = arity;
-        this.handle = Native.function(name, arity).asSpreader(long[].class, arity);
+        this.handle = Native.function(function, arity).asSpreader(long[].class, arity);
     }
 
     /** The function {@code name} with that many arguments, integers or addresses. */
     public static ColdCall of(String name, int arity) {
-        return new ColdCall(name, arity);
+        return new ColdCall(name, name, arity);
+    }
+
+    /**
+     * A system call that the C library may lack, made through {@code syscall}. Its number is the
+     * first of the {@code arity} arguments; {@code name} appears in errors.
+     */
+    public static ColdCall ofSystemCall(String name, int arity) {
+        return new ColdCall("syscall", name, arity);
     }
 
     /**

@@ -260,7 +260,7 @@ final class Daemon implements AutoCloseable {
         bootMark.set();
         bootStarts.begin();
         orders.recover();
-        return LocalServer.open(home.controlSocket(), orders);
+        return LocalServer.open(home.controlSocket(), commands.audited(orders));
     }
 
     /** Returns when the decision about modules that is being made now is done. */

@@ -2,6 +2,7 @@ package safekit.node.command;
 
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -17,9 +18,12 @@ import safekit.node.warden.Records;
  * the command log. Thread-safe.
  */
 public final class Commands implements Answer.Handler {
+    /** The commands that coordinate several nodes. They reach this class only as their steps. */
+    private static final Set<String> COORDINATING = Set.of("-E", "-G", "cluster join", "init");
+
     private final Map<String, Verb> verbs = new TreeMap<>();
     private final Set<String> modifying = new TreeSet<>();
-    private final Records records;
+    private final CommandAudit audit;
     private final Runnable modified;
 
     /**
@@ -27,7 +31,7 @@ public final class Commands implements Answer.Handler {
      */
     public Commands(Records records, Runnable modified) {
         this.modified = modified;
-        this.records = records;
+        this.audit = new CommandAudit(records);
     }
 
     /** A command with an exit code of its own. */
@@ -82,16 +86,28 @@ public final class Commands implements Answer.Handler {
         }
     }
 
+    /** Wraps the handler of local requests, so that each coordinating command is logged as one. */
+    public Answer.Handler audited(Answer.Handler local) {
+        return (request, answer) -> {
+            List<String> words = request.arguments();
+            if (words.isEmpty()
+                    || !COORDINATING.contains(words.getFirst())
+                    || words.contains("check=on")) { // init only checks an answer.
+                return local.answer(request, answer);
+            }
+            answer.acknowledge();
+            try {
+                return audit.run(local, Invocation.of(request, answer.peer()), answer);
+            } catch (CommandFailed e) {
+                answer.error("Error: " + e.sentence());
+                return 1;
+            }
+        };
+    }
+
     private int logged(Verb verb, Invocation call, Answer answer)
             throws IOException, CommandFailed {
-        long entry = call.number("pid", 0);
-        String text = call.has("text") ? call.text("text") : call.verb();
-        if (call.author().contains("@")) { // It was given on another node.
-            text += " (" + call.author() + ")";
-        }
-        records.commandStarted(call.text("module"), entry, text);
-        int code = run(verb, call, answer);
-        records.commandEnded(entry, code);
+        int code = audit.run((_, _) -> attempt(verb, call, answer), call, answer);
         modified.run();
         return code;
     }

@@ -293,6 +293,7 @@ final class Balancer implements FarmLink.Listener {
     @Override
     public void lostNode(int node) {
         listener.log(Message.NODE_CONTACT_LOST.line(setup.nodes().get(node)));
+        listener.log(Message.FARM_NODE_UNREACHABLE.line(setup.nodes().get(node)));
         // Views tell only of members. The clients of another node must hear that it is gone, too.
         thread.run(
                 () -> {

@@ -117,7 +117,8 @@ final class ArchiveEntries {
     }
 
     private static byte[] field(int id, byte[] data) {
-        ByteBuffer field = littleEndian(new byte[FIELD_HEADER + data.length]);
+        ByteBuffer field = ByteBuffer.allocate(FIELD_HEADER + data.length);
+        field.order(ByteOrder.LITTLE_ENDIAN);
         return field.putShort((short) id).putShort((short) data.length).put(data).array();
     }
 

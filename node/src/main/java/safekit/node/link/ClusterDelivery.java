@@ -182,7 +182,14 @@ final class ClusterDelivery {
         String text = ClusterJoin.options(command).getOrDefault("text", "-G");
         open.all
                 .entrySet()
-                .forEach(node -> isDone(node, content, RELEASE, "text=" + text + ", given up"));
+                .forEach(
+                        node ->
+                                isDone(
+                                        node,
+                                        content,
+                                        RELEASE,
+                                        "text=" + text + ", given up",
+                                        "rollback=on"));
     }
 
     /**

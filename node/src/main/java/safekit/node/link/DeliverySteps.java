@@ -6,9 +6,12 @@ import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import safekit.core.local.LocalMessage.Output;
 import safekit.core.local.LocalMessage.Request;
@@ -25,6 +28,9 @@ final class DeliverySteps {
     private final Request command;
     private final Consumer<Output> shown;
     private final List<String> common;
+
+    /** The warnings of each node's check. Applying the configuration finds the same ones again. */
+    private final Map<String, Set<String>> checked = new HashMap<>();
 
     /**
      * @param command that is carried out. Its user and environment are passed on, and what the
@@ -56,7 +62,21 @@ final class DeliverySteps {
      * come. Its reason is shown.
      */
     boolean tell(To to, String verb, Map<String, String> options) {
-        return tell(to, verb, options, NodeSession.named(to.node(), shown));
+        Consumer<Output> named = NodeSession.named(to.node(), shown);
+        Set<String> warnings = checked.computeIfAbsent(to.node(), _ -> new HashSet<>());
+        return tell(
+                to,
+                verb,
+                options,
+                output -> {
+                    boolean warning = output.stream() != STANDARD_OUTPUT;
+                    if (warning && verb.equals("delivery check")) {
+                        warnings.add(output.text());
+                    } else if (warning && warnings.contains(output.text())) {
+                        return;
+                    }
+                    named.accept(output);
+                });
     }
 
     private boolean tell(To to, String verb, Map<String, String> options, Consumer<Output> sink) {
@@ -117,7 +137,7 @@ final class DeliverySteps {
     /** Makes the node go back to its former configuration. The command log says so. */
     boolean undo(To to) {
         String text = ClusterJoin.options(command).getOrDefault("text", "-E");
-        return tell(to, "delivery undo", Map.of("text", text + ", taken back"));
+        return tell(to, "delivery undo", Map.of("text", text + ", taken back", "rollback", "on"));
     }
 
     /**

@@ -180,7 +180,7 @@ class SupervisionTest {
         TestNode.ok(node.run("checkloop", "module=mirror"));
         TestNode.ok(node.run("resetloop", "module=mirror"));
         assertThat(node.records.commands)
-                .containsExactly("set", "0", "incloop", "0", "resetloop", "0");
+                .containsExactly("set (root)", "0", "incloop (root)", "0", "resetloop (root)", "0");
     }
 
     @Test

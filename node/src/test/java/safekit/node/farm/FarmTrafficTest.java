@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import safekit.core.farm.BucketHash;
+import safekit.core.message.Message;
 import safekit.core.wire.Header;
 
 /** Several servers answer under one address, with real connections. */
@@ -297,6 +298,7 @@ class FarmTrafficTest {
         assertThat(RealFarm.count(farm.connectAll())).containsOnlyKeys("s1", "s2", "s3");
         assertThat(servers.getLast().lines)
                 .contains("Lost contact from s1", "Lost contact from peer=10.77.0.11")
+                .contains(Message.FARM_NODE_UNREACHABLE.line("s1").text())
                 .containsSubsequence(
                         "farm membership: s1 s2 s3 (group web_0)",
                         "farm membership: s3 (group web_0)",
