@@ -10,6 +10,7 @@ import safekit.core.config.module.ClusterEffect;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleContext;
 import safekit.node.cluster.Cluster;
+import safekit.node.cluster.SecondaryAddresses;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.install.ModuleContexts;
@@ -27,10 +28,13 @@ import safekit.node.setup.KeptPair;
 record ClusterEffects(Home home, Modules modules, List<String> running, @Nullable Cluster before) {
 
     /**
-     * Tells the caller of each module that could not go on as before. Returns the running ones that
-     * would stop, with the reasons.
+     * Warns the caller of each module that could not go on as before, and of addresses at risk.
+     * Returns the running ones that would stop, with the reasons.
      */
     Map<String, String> tell(ClusterConfig next, String ownNode, Answer answer) throws IOException {
+        if (before != null) {
+            SecondaryAddresses.warnings(before, next, ownNode).forEach(answer::error);
+        }
         var stopped = new TreeMap<String, String>();
         of(next, ownNode)
                 .forEach(

@@ -204,11 +204,22 @@ public final class ClusterVerbs {
      */
     private void move(String module, Answer answer) {
         Request question = Request.of("safeadmin", "cluster");
+        var reason = new StringBuilder();
         int code;
         try {
-            code = supervisor.questions().ask(module, question, answer::pass);
+            code =
+                    supervisor
+                            .questions()
+                            .ask(module, question, output -> reason.append(output.text()));
         } catch (IOException notYet) {
             code = 0; // The module is told again with each pulse.
+        }
+        if (code != 0) {
+            // The cluster is applied, so the module's refusal is no failure of this command.
+            String why = reason.toString().replaceFirst("^Error: ", "").strip();
+            answer.error(
+                    "Warning: the module %s cannot use this cluster yet: %s"
+                            .formatted(module, why));
         }
         String what =
                 code == 0

@@ -5,11 +5,14 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import safekit.core.config.cluster.ClusterChange;
+import safekit.core.local.LocalMessage.Output;
 import safekit.core.local.LocalMessage.Request;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.command.ClusterVerbs;
@@ -38,6 +41,9 @@ final class ClusterDelivery {
      * new one.
      */
     private boolean superseded;
+
+    /** What the nodes have printed. They warn when they check and again when they apply. */
+    private final Set<String> shown = new HashSet<>();
 
     /** Is told how far the nodes are, so that an interruption does not leave them different. */
     interface Progress {
@@ -262,12 +268,19 @@ final class ClusterDelivery {
         var request =
                 new Request(command.user(), command.directory(), command.environment(), words);
         try {
-            int code = node.getValue().ask(request, NodeSession.named(node.getKey(), answer::pass));
+            int code =
+                    node.getValue().ask(request, NodeSession.named(node.getKey(), this::showOnce));
             superseded |= code == ClusterVerbs.SUPERSEDED;
             return code == 0;
         } catch (IOException e) {
             answer.error(node.getKey() + ": " + e.getMessage());
             return false;
+        }
+    }
+
+    private void showOnce(Output output) {
+        if (shown.add(output.text())) {
+            answer.pass(output);
         }
     }
 
