@@ -61,7 +61,11 @@ class FirewallTest extends OnServers {
         node1.endDaemon();
         node1.sh(REFUSE).orThrow();
         node1.boot();
-        Await.until("open again", PROGRESS, () -> rules(node1).contains("--dport 4803 "));
+        Await.until("open again", PROGRESS, () -> rules(node1).contains("-A INPUT -j SAFEKIT"));
+        node1.sh(
+                        "printf '*filter\\n:INPUT DROP\\n-A INPUT -i lo -j ACCEPT\\nCOMMIT\\n' | iptables-restore")
+                .orThrow();
+        Await.until("open after a reload", PROGRESS, () -> rules(node1).contains("--dport 4803 "));
         firewall(node1, "del");
     }
 }

@@ -64,6 +64,7 @@ public final class Main {
         SqliteLibrary.prepare(home.var().resolve("native"));
         Daemon daemon = new Daemon(home, parts(home));
         LocalServer server = daemon.open();
+        FirewallRepair.start(home);
         Path htdocs = home.safe().resolve("web/htdocs");
         PublicPages pages = PublicPages.open(PublicPages.PORT, htdocs, daemon.sight());
         ServiceManager systemd = ServiceManager.ofThisProcess();

@@ -37,7 +37,8 @@ class FirewallTest {
 
     /**
      * Stands for firewall-cmd. It keeps zones and rich rules in two files, one for the present and
-     * one for the stored ones, and fails like the real one when firewalld does not run.
+     * one for the stored ones, and fails like the real one when firewalld does not run. An empty
+     * variable ACTIVE says that the interface of the zone {@code internal} is down.
      */
     private static final String FIREWALLD =
             """
@@ -48,7 +49,7 @@ class FirewallTest {
                 case "$each" in
                 --get-default-zone) echo public ;;
                 --list-all-zones)
-                    for zone in 'dmz' 'internal (active)' 'public'; do
+                    for zone in 'dmz' "internal${ACTIVE- (active)}" 'public'; do
                         printf '%s\\n  target: default\\n  rich rules: \\n' "$zone"
                         sed -n "s/^${zone% (*} /\\t/p" "$file"
                     done ;;
@@ -158,6 +159,7 @@ class FirewallTest {
                         nft 'table inet open %s'
                         nft list ruleset | cksum
                         firewallcfg add db
+                        firewallcfg repair
                         nft list ruleset | cksum
                         """
                                 .formatted(rules.formatted("drop"), rules.formatted("accept")));
@@ -199,6 +201,49 @@ class FirewallTest {
                                 + both.formatted("public")
                                 + other
                                 + other);
+    }
+
+    @Test
+    void a_zone_whose_interface_is_down_keeps_its_rules_and_gets_new_ones() throws Exception {
+        String said =
+                run(
+                        """
+                        cd $SAFEVAR
+                        touch runs
+                        firewallcfg add web.1
+                        ACTIVE= firewallcfg add db
+                        cmp now stored
+                        grep '^internal' now | cut -d '"' -f 4 | sort
+                        """);
+        assertThat(said).isEqualTo("4806\n5608\n8890\n");
+    }
+
+    @Test
+    void repair_brings_back_what_a_reload_of_iptables_removed_and_is_silent_otherwise()
+            throws Exception {
+        String said =
+                run(
+                        """
+                        cd $SAFEVAR
+                        iptables -P INPUT DROP
+                        iptables-save >without
+                        firewallcfg add web.1
+                        iptables-save >outdated
+                        firewallcfg add db
+                        iptables -S >expected
+                        firewallcfg repair
+                        for reload in 'iptables-restore without' 'iptables-restore outdated' \\
+                            'iptables -F INPUT'; do
+                            $reload
+                            firewallcfg repair
+                            iptables -S | cmp - expected
+                        done
+                        firewallcfg del
+                        firewallcfg repair
+                        iptables -S INPUT
+                        """);
+        String repaired = "The rules of SafeKit were missing in iptables and are restored\n";
+        assertThat(said).isEqualTo(repaired.repeat(3) + "-P INPUT DROP\n");
     }
 
     @Test

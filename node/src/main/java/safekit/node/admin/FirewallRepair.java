@@ -1,0 +1,80 @@
+package safekit.node.admin;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import safekit.node.home.Home;
+
+/**
+ * Restores SafeKit's rules after the administrator has reloaded iptables, by running {@code
+ * firewallcfg repair} periodically. It does nothing until {@code firewallcfg add} has been called.
+ */
+final class FirewallRepair {
+    private static final System.Logger LOG = System.getLogger(FirewallRepair.class.getName());
+
+    /** Well below the default heartbeat timeout, after which both nodes would become primary. */
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    private static final String TIMEOUT_SECONDS = "30";
+
+    private final Home home;
+
+    /** What the previous check reported, so that a lasting problem is logged once. */
+    private String previous = "";
+
+    private FirewallRepair(Home home) {
+        this.home = home;
+    }
+
+    /** Starts a thread that runs as long as safeadmin. */
+    static void start(Home home) {
+        var threads = Thread.ofPlatform().name("firewall").daemon().factory();
+        long seconds = INTERVAL.toSeconds();
+        Future<?> _ =
+                Executors.newSingleThreadScheduledExecutor(threads)
+                        .scheduleWithFixedDelay(
+                                new FirewallRepair(home)::check,
+                                seconds,
+                                seconds,
+                                TimeUnit.SECONDS);
+    }
+
+    private void check() {
+        try {
+            String report = Files.isDirectory(home.var().resolve("firewall")) ? repair() : "";
+            if (!report.isEmpty() && !report.equals(previous)) {
+                LOG.log(System.Logger.Level.WARNING, "firewall: {0}", report);
+            }
+            previous = report;
+        } catch (InterruptedException ended) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns what was repaired or went wrong; empty when the rules were in place. */
+    private String repair() throws InterruptedException {
+        String script = home.bin().resolve("firewallcfg").toString();
+        var builder =
+                new ProcessBuilder("timeout", "-s", "KILL", TIMEOUT_SECONDS, script, "repair");
+        builder.environment().put("SAFEVAR", home.var().toString());
+        try {
+            Process process = builder.redirectErrorStream(true).start();
+            process.getOutputStream().close();
+            String output;
+            try (var stream = process.getInputStream()) {
+                output = new String(stream.readAllBytes(), StandardCharsets.UTF_8).strip();
+            }
+            int code = process.waitFor();
+            return code == 0
+                    ? output
+                    : "the ports may be closed (exit code %d: %s); run %s add"
+                            .formatted(code, output, script);
+        } catch (IOException e) {
+            return "%s cannot be run: %s".formatted(script, e.getMessage());
+        }
+    }
+}
