@@ -32,6 +32,7 @@ module safekit.core {
     exports safekit.core.light;
     exports safekit.core.link;
     exports safekit.core.local;
+    exports safekit.core.maintenance;
     exports safekit.core.message;
     exports safekit.core.mirror;
     exports safekit.core.quarantine;

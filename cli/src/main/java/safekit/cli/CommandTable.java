@@ -35,6 +35,7 @@ final class CommandTable {
         modules();
         control();
         processes();
+        maintenance();
         replication();
         monitoring();
         quarantine();
@@ -280,6 +281,36 @@ final class CommandTable {
         add(tree("processtree list", "processes by command name, with what they started"));
         add(tree("processtree kill", "end them"));
         add(Shape.of("errdpoll_running", "write all processes to SAFEVAR/errdpoll_reserrd"));
+    }
+
+    private static void maintenance() {
+        add(
+                Shape.of(
+                                "maintenance on",
+                                "suspend checkers, process monitoring and failover on all nodes")
+                        .module()
+                        .option("--for", "duration", "2h", false)
+                        .option("--reason", "reason", "text", false)
+                        .caller());
+        add(Shape.of("maintenance off", "resume them on all nodes").module().caller());
+        add(
+                Shape.of(
+                                "maintenance run",
+                                "run a command, such as a package upgrade, on this node")
+                        .option("-m", "module", "AM...", false)
+                        .word("command", "-- COMMAND", true));
+        add(
+                Shape.of("maintenance begin", "what maintenance run does before its command")
+                        .option("-m", "module", "AM...", false)
+                        .option("--pid", "owner", "id", true)
+                        .caller());
+        add(
+                Shape.of("maintenance end", "what maintenance run does after its command")
+                        .option("--pid", "owner", "id", true)
+                        .option("--status", "status", "nb", false)
+                        .caller());
+        add(Shape.of("node drain", "move all applications away from this node").caller());
+        add(Shape.of("node resume", "put a drained node back into service").caller());
     }
 
     private static Shape tree(String verb, String summary) {

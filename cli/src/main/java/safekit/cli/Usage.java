@@ -78,13 +78,16 @@ final class Usage {
     /** The command with its options, as in {@code safekit start -m AM [-i identity]}. */
     String synopsis() {
         StringBuilder text = new StringBuilder("safekit ").append(shape.verb());
+        StringBuilder afterOptions = new StringBuilder();
         for (Shape.Word word : shape.words()) {
-            text.append(' ').append(word.required() ? word.label() : "[" + word.label() + "]");
+            (word.label().startsWith("-- ") ? afterOptions : text)
+                    .append(' ')
+                    .append(word.required() ? word.label() : "[" + word.label() + "]");
         }
         for (Shape.Option option : shape.options()) {
             text.append(' ').append(option.required() ? named(option) : "[" + named(option) + "]");
         }
-        return text.toString();
+        return text.append(afterOptions).toString();
     }
 
     /**

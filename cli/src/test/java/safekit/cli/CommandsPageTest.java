@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -108,6 +109,8 @@ class CommandsPageTest {
                 parts.add(option.required() ? named : "[" + named + "]");
             }
         }
+        // What follows two dashes stands last.
+        parts.sort(Comparator.comparing(part -> part.startsWith("-- ")));
         return String.join(" ", parts);
     }
 

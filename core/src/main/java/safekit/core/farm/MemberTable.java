@@ -18,6 +18,8 @@ import safekit.core.status.ReportedProblem;
  * @param editions for each module the number of the last configuration that several nodes got at
  *     once, as in {@link safekit.core.delivery.Held}
  * @param problems what the node has found to be wrong, for {@code safekit status}
+ * @param maintenance for each module that has any, the text of a {@link
+ *     safekit.core.maintenance.Announcement}
  */
 public record MemberTable(
         Confinfo confinfo,
@@ -27,7 +29,8 @@ public record MemberTable(
         Map<String, Integer> installed,
         Map<String, String> conditions,
         Map<String, Long> editions,
-        List<ReportedProblem> problems) {
+        List<ReportedProblem> problems,
+        Map<String, String> maintenance) {
     public MemberTable {
         modules = List.copyOf(modules);
         behind = Set.copyOf(behind);
@@ -36,47 +39,96 @@ public record MemberTable(
         conditions = Map.copyOf(conditions);
         editions = Map.copyOf(editions);
         problems = List.copyOf(problems);
+        maintenance = Map.copyOf(maintenance);
     }
 
     /** The table of a node whose running modules all use this cluster configuration. */
     public MemberTable(Confinfo confinfo, List<Module> modules) {
-        this(confinfo, modules, Set.of(), Map.of(), Map.of(), Map.of(), Map.of(), List.of());
+        this(
+                confinfo, modules, Set.of(), Map.of(), Map.of(), Map.of(), Map.of(), List.of(),
+                Map.of());
     }
 
     /** The same table with other modules that do not use this cluster configuration yet. */
     public MemberTable behind(Set<String> names) {
         return new MemberTable(
-                confinfo, modules, names, peers, installed, conditions, editions, problems);
+                confinfo,
+                modules,
+                names,
+                peers,
+                installed,
+                conditions,
+                editions,
+                problems,
+                maintenance);
     }
 
     /** The same table with the other nodes of its mirror modules. */
     public MemberTable peers(Map<String, Integer> known) {
         return new MemberTable(
-                confinfo, modules, behind, known, installed, conditions, editions, problems);
+                confinfo,
+                modules,
+                behind,
+                known,
+                installed,
+                conditions,
+                editions,
+                problems,
+                maintenance);
     }
 
     /** The same table with the ids of all installed modules. */
     public MemberTable installed(Map<String, Integer> ids) {
         return new MemberTable(
-                confinfo, modules, behind, peers, ids, conditions, editions, problems);
+                confinfo, modules, behind, peers, ids, conditions, editions, problems, maintenance);
     }
 
     /** The same table with the state of each module. */
     public MemberTable conditions(Map<String, String> now) {
         return new MemberTable(
-                confinfo, modules, behind, peers, installed, now, editions, problems);
+                confinfo, modules, behind, peers, installed, now, editions, problems, maintenance);
     }
 
     /** The same table with the numbers of configurations that several nodes got. */
     public MemberTable editions(Map<String, Long> numbers) {
         return new MemberTable(
-                confinfo, modules, behind, peers, installed, conditions, numbers, problems);
+                confinfo,
+                modules,
+                behind,
+                peers,
+                installed,
+                conditions,
+                numbers,
+                problems,
+                maintenance);
     }
 
     /** The same table with the node's open problems. */
     public MemberTable problems(List<ReportedProblem> open) {
         return new MemberTable(
-                confinfo, modules, behind, peers, installed, conditions, editions, open);
+                confinfo,
+                modules,
+                behind,
+                peers,
+                installed,
+                conditions,
+                editions,
+                open,
+                maintenance);
+    }
+
+    /** The same table with the maintenance of its modules. */
+    public MemberTable maintenance(Map<String, String> announced) {
+        return new MemberTable(
+                confinfo,
+                modules,
+                behind,
+                peers,
+                installed,
+                conditions,
+                editions,
+                problems,
+                announced);
     }
 
     /**

@@ -127,6 +127,9 @@ public sealed interface Event {
     /** An administrator switched automatic failover on or off. */
     record FailoverSet(long now, boolean on) implements Event {}
 
+    /** Planned maintenance suspends {@code defaultprim}, or no longer does. */
+    record RolesKept(long now, boolean kept) implements Event {}
+
     /**
      * An administrator says how the next copy between the nodes shall be made.
      *

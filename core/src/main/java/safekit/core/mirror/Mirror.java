@@ -68,6 +68,7 @@ public final class Mirror {
             case Event.TaskEnded ended -> TaskRules.ended(move, ended);
             case Event.Ordered ordered -> CommandRules.ordered(move, ordered);
             case Event.FailoverSet set -> move.s.failover = set.on();
+            case Event.RolesKept roles -> move.s.rolesKept = roles.kept();
             case Event.HeartSet set -> move.s.hearAs(set.hearing());
             case Event.NamesSet set ->
                     move.s.settings = move.s.settings.named(set.name(), set.peerName());

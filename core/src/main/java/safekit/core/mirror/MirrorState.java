@@ -290,6 +290,9 @@ public final class MirrorState implements Cloneable {
     /** Whether the peer had the role last and could not serve. */
     boolean peerHindered;
 
+    /** Whether planned maintenance suspends {@code defaultprim}. */
+    boolean rolesKept;
+
     /** What users were told of a heartbeat. */
     enum Link {
         UNKNOWN,

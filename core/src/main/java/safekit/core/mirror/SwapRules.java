@@ -241,8 +241,11 @@ final class SwapRules {
                     case LAST_PRIM -> peer.tuple().roleAtLastStop() == PairRole.PRIM;
                 };
         s.swapTried = true;
-        if (wanted && s.peerHindered) {
-            String why = "the other server could not serve when it had the role: no automatic swap";
+        if (wanted && (s.peerHindered || s.rolesKept)) {
+            String why =
+                    s.rolesKept
+                            ? "defaultprim is suspended for maintenance: no automatic swap"
+                            : "the other server could not serve when it had the role: no automatic swap";
             move.log(Message.PRINT_EVENT.line(why).from("heart"));
         } else if (wanted) {
             move.log(Message.DEFAULTPRIM_SWAP.line());

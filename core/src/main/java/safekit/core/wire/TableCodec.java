@@ -30,7 +30,7 @@ public final class TableCodec {
      * The version of the table. A reader of version 1 skips the fields that were added behind its
      * own.
      */
-    private static final int VERSION = 5;
+    private static final int VERSION = 6;
 
     /** The version since which nodes tell the state of their modules. */
     private static final int WITH_CONDITIONS = 3;
@@ -40,6 +40,11 @@ public final class TableCodec {
 
     /** The version since which nodes report their problems. */
     private static final int WITH_PROBLEMS = 5;
+
+    /** The version since which nodes announce maintenance. */
+    private static final int WITH_MAINTENANCE = 6;
+
+    private static final int ANNOUNCEMENT = 1300;
 
     /** The most bytes of all problems together: the table is sent every second. */
     private static final int PROBLEM_BYTES = 16_000;
@@ -146,14 +151,15 @@ public final class TableCodec {
             out.u64(module.date()).raw(signature(module.signature()));
             out.flag(table.behind().contains(module.name()));
             out.u8(table.peers().getOrDefault(module.name(), NO_PEER) + 1);
-            int others = (count - i - 1) * (3 + MODULE) + 8;
+            int others = (count - i - 1) * (3 + MODULE) + 10;
             settings(out, module, buffer.remaining() - others);
             out.end16(at);
         }
-        installed(out, table.installed(), buffer.remaining() - 8);
-        conditions(out, table.conditions(), buffer.remaining() - 6);
-        editions(out, table.editions(), buffer.remaining() - 4);
-        problems(out, table.problems(), buffer.remaining() - 2);
+        installed(out, table.installed(), buffer.remaining() - 10);
+        conditions(out, table.conditions(), buffer.remaining() - 8);
+        editions(out, table.editions(), buffer.remaining() - 6);
+        problems(out, table.problems(), buffer.remaining() - 4);
+        maintenance(out, table.maintenance(), buffer.remaining() - 2);
         buffer.flip();
         var pieces = new ArrayList<Bytes>();
         while (buffer.hasRemaining()) {
@@ -244,6 +250,27 @@ public final class TableCodec {
         return ReportedProblem.parseAll(lines);
     }
 
+    private static void maintenance(Writer out, Map<String, String> all, int room) {
+        var told = new TreeMap<String, String>();
+        int left = room;
+        for (Map.Entry<String, String> each : new TreeMap<>(all).entrySet()) {
+            left -= size(each.getKey()) + size(each.getValue());
+            if (left >= 0) {
+                told.put(each.getKey(), each.getValue());
+            }
+        }
+        out.u16(told.size());
+        told.forEach((module, text) -> out.text(module, NAME).text(text, ANNOUNCEMENT));
+    }
+
+    private static Map<String, String> maintenance(Reader in) throws Refused {
+        var all = new TreeMap<String, String>();
+        for (int count = in.u16("announcements"); count > 0; count--) {
+            all.put(moduleName(in), printable(in, in.text("maintenance", ANNOUNCEMENT)));
+        }
+        return all;
+    }
+
     private static void installed(Writer out, Map<String, Integer> ids, int room) {
         int most = Math.min(MODULES, room / (4 + NAME));
         var told = new TreeMap<>(ids).entrySet().stream().limit(most).toList();
@@ -281,9 +308,18 @@ public final class TableCodec {
         Map<String, String> conditions = version < WITH_CONDITIONS ? Map.of() : conditions(in);
         Map<String, Long> editions = version < WITH_EDITIONS ? Map.of() : editions(in);
         List<ReportedProblem> problems = version < WITH_PROBLEMS ? List.of() : problems(in);
+        Map<String, String> maintenance = version < WITH_MAINTENANCE ? Map.of() : maintenance(in);
         in.end("table");
         return new MemberTable(
-                confinfo, modules, behind, peers, installed, conditions, editions, problems);
+                confinfo,
+                modules,
+                behind,
+                peers,
+                installed,
+                conditions,
+                editions,
+                problems,
+                maintenance);
     }
 
     private static Map<String, Integer> installed(Reader in) throws Refused {

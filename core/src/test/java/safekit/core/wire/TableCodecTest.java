@@ -63,7 +63,8 @@ class TableCodecTest {
         all.stream()
                 .limit(5)
                 .forEach(module -> editions.put(module.name(), random.nextLong(1, 1L << 50)));
-        return new MemberTable(own, all, behind, peers, Map.of(), conditions, editions, List.of());
+        return new MemberTable(
+                own, all, behind, peers, Map.of(), conditions, editions, List.of(), Map.of());
     }
 
     private static String signature(Random random) {
@@ -135,7 +136,8 @@ class TableCodecTest {
                 Map.of("web", 7, "stock", 10_000),
                 plain.conditions(),
                 plain.editions(),
-                plain.problems());
+                plain.problems(),
+                plain.maintenance());
     }
 
     @Test
@@ -217,6 +219,13 @@ class TableCodecTest {
         MemberTable table = table(new Random(5), 2).editions(Map.of());
         assertThat(stored("table-3.hex")).isEqualTo(table);
         assertThat(stored("table-1.hex")).isEqualTo(table.peers(Map.of()).conditions(Map.of()));
+    }
+
+    @Test
+    void announcements_of_maintenance_come_back() throws Refused {
+        MemberTable table =
+                table(new Random(5), 2).maintenance(Map.of("db", "drained 7;on;1;2;caf\u00e9;"));
+        assertThat(TableCodec.join("node1", TableCodec.split(table))).isEqualTo(table);
     }
 
     @Test

@@ -31,9 +31,11 @@ import safekit.node.command.ClusterVerbs;
 import safekit.node.command.Commands;
 import safekit.node.command.DataVerbs;
 import safekit.node.command.DeliveryVerbs;
+import safekit.node.command.DrainVerbs;
 import safekit.node.command.FarmVerbs;
 import safekit.node.command.InitVerbs;
 import safekit.node.command.InstallVerbs;
+import safekit.node.command.MaintenanceVerbs;
 import safekit.node.command.ModuleVerbs;
 import safekit.node.command.ProcessVerbs;
 import safekit.node.command.QuarantineVerbs;
@@ -53,6 +55,7 @@ import safekit.node.link.MissedConfigurations;
 import safekit.node.link.NodeOrders;
 import safekit.node.local.CommandFailed;
 import safekit.node.local.LocalServer;
+import safekit.node.maintenance.MaintenanceKeeper;
 import safekit.node.order.OrderWords;
 import safekit.node.problem.ProblemBoard;
 import safekit.node.setup.ModuleKey;
@@ -98,6 +101,7 @@ final class Daemon implements AutoCloseable {
     private final ModuleSight sight;
     private final ModuleConditions conditions;
     private final ProblemBoard problems = new ProblemBoard();
+    private final MaintenanceKeeper maintenance;
     private final BootMark bootMark;
     private final BootStarts bootStarts;
     private final ScheduledExecutorService later =
@@ -173,6 +177,7 @@ final class Daemon implements AutoCloseable {
                                 home.safe().resolve("modules").toString()));
         this.cluster = new ClusterCommands(new ClusterFiles(home.cluster()), this::clusterChanged);
         this.pairs = new MirrorPairs(home, modules, cluster, members, this::pairsChanged);
+        this.maintenance = new MaintenanceKeeper(home, modules, supervisor, members, problems);
         this.bootMark = new BootMark(home.var().resolve("safeadmin.boot"));
         this.commands = new Commands(parts.records(), problems::refreshSoon);
         Endings endings = new Endings(parts.records());
@@ -211,7 +216,7 @@ final class Daemon implements AutoCloseable {
                         this::publish,
                         new Heard(members));
         this.missed = new MissedConfigurations(home, cluster, members, deliveries, commands);
-        this.bootStarts = new BootStarts(modules, supervisor, later, missed::beforeStart);
+        this.bootStarts = new BootStarts(modules, supervisor, later, this::beforeStart);
         this.moduleVerbs =
                 new ModuleVerbs(modules, supervisor, bootStarts, states, stops, parts.records());
         this.orders = new NodeOrders(home, commands, deliveries::pack, cluster, members::isOff);
@@ -225,7 +230,9 @@ final class Daemon implements AutoCloseable {
         moduleVerbs.register(commands);
         new RfsVerbs(modules, supervisor, records).register(commands);
         new DataVerbs(modules, supervisor).register(commands);
-        new SwitchVerbs(modules, supervisor, records).register(commands);
+        var switches = new SwitchVerbs(home, modules, supervisor, records);
+        switches.register(commands);
+        problems.addSource("the switches", switches::notices);
         new ProcessVerbs(home).register(commands);
         new FarmVerbs(modules, supervisor).register(commands);
         new AddressVerbs(modules, supervisor).register(commands);
@@ -237,6 +244,8 @@ final class Daemon implements AutoCloseable {
                 new StatusVerb(home, modules, cluster, nodes, conditions, supervisor.questions());
         status.register(commands);
         new UpgradeVerbs(home, status, bootStarts::awaits).register(commands);
+        new MaintenanceVerbs(modules, states, maintenance, members).register(commands);
+        new DrainVerbs(modules, states, maintenance, members, status).register(commands);
         new WhyVerb(modules, records).register(commands);
         new StateVerbs(modules, supervisor, states, records, members::refused).register(commands);
     }
@@ -251,12 +260,14 @@ final class Daemon implements AutoCloseable {
         FileModes.restrict(home, modules);
         installVerbs.recover();
         deliveries.recover();
+        boolean _ = maintenance.reconcile();
         loadCluster(true);
         boolean boot = bootMark.isNewBoot();
         supervisor.adopt(boot);
         adopted = true;
         publish();
         bootStarts.note(boot, bootMark.exists());
+        maintenance.start(bootStarts, boot);
         bootMark.set();
         bootStarts.begin();
         orders.recover();
@@ -340,6 +351,13 @@ final class Daemon implements AutoCloseable {
     private void heardOfNodes() {
         pairs.heard();
         missed.heard();
+        maintenance.wake();
+    }
+
+    /** Catches up with what the other nodes were given while this one was off. */
+    private void beforeStart(String module) {
+        missed.beforeStart(module);
+        boolean _ = maintenance.reconcile();
     }
 
     /**
@@ -381,6 +399,7 @@ final class Daemon implements AutoCloseable {
                 pairs.update();
                 members.publish(own());
                 conditions.tellAnew();
+                maintenance.wake();
             }
         } catch (IOException | CommandFailed e) {
             LOG.log(System.Logger.Level.ERROR, "the module table is not published: {0}", e);
@@ -417,6 +436,7 @@ final class Daemon implements AutoCloseable {
     public void close() {
         later.shutdownNow();
         supervisor.close();
+        maintenance.close();
         problems.close();
         orders.close();
         members.close();

@@ -172,6 +172,14 @@ public final class Checkers implements AutoCloseable {
         }
     }
 
+    /** The resources of the checkers that run now. */
+    public List<String> activeResources() {
+        return entries.stream()
+                .filter(entry -> entry.window != 0)
+                .map(entry -> entry.checker.resource())
+                .toList();
+    }
+
     /** Whether another module was restarted and this one must follow. Each restart is told once. */
     public boolean takeRestart(boolean ready) {
         for (Entry entry : entries) {

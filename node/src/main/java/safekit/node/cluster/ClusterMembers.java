@@ -26,6 +26,7 @@ public final class ClusterMembers implements AutoCloseable {
     private @Nullable MemberTable own;
     private Map<String, String> conditions = Map.of();
     private List<ReportedProblem> problems = List.of();
+    private Map<String, String> maintenance = Map.of();
     private long refusedBefore;
 
     /** Gives this node a new number each time it joins a cluster. */
@@ -92,7 +93,7 @@ public final class ClusterMembers implements AutoCloseable {
     public synchronized void tellBehind() {
         if (own != null && link != null) {
             MemberTable now = own.behind(here.behind(link.id()));
-            link.publish(now.conditions(conditions).problems(problems));
+            link.publish(now.conditions(conditions).problems(problems).maintenance(maintenance));
         }
     }
 
@@ -101,6 +102,14 @@ public final class ClusterMembers implements AutoCloseable {
         problems = open;
         conditions = now;
         tellBehind();
+    }
+
+    /** Tells the other nodes about the maintenance of this node's modules. */
+    public synchronized void tellMaintenance(Map<String, String> announced) {
+        if (!announced.equals(maintenance)) {
+            maintenance = announced;
+            tellBehind();
+        }
     }
 
     /** Whether another node lives. */

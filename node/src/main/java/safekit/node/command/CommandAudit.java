@@ -33,7 +33,8 @@ final class CommandAudit {
         }
         String text = call.has("text") ? call.text("text") : call.verb();
         String author = remote ? call.author() : call.peer();
-        records.commandStarted(call.text("module"), pid, text + " (" + author + ")");
+        records.commandStarted(
+                call.text("module").replace('\n', ','), pid, text + " (" + author + ")");
         int code = 1;
         try {
             code = CommandGuard.answer(command, call.request(), answer);

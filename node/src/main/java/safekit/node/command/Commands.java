@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -66,6 +67,28 @@ public final class Commands implements Answer.Handler {
     void modifyWithCode(String name, Verb verb) {
         verbs.put(name, verb);
         modifying.add(name);
+    }
+
+    /** Lets a command that was added before run only if the check does not fail. */
+    void guard(String name, Act check) {
+        Verb verb = Objects.requireNonNull(verbs.get(name), name);
+        verbs.put(
+                name,
+                (call, answer) -> {
+                    check.run(call, answer);
+                    return verb.run(call, answer);
+                });
+    }
+
+    /** Runs a command for a module as a step of another command. Fails unless it succeeds. */
+    void run(String name, String module, Invocation caller, Answer answer)
+            throws IOException, CommandFailed {
+        Request step =
+                Request.of(caller.peer(), name, "module=" + module, "user=" + caller.author());
+        Verb verb = Objects.requireNonNull(verbs.get(name), name);
+        if (verb.run(Invocation.of(step, caller.peer()), answer) != 0) {
+            throw new CommandFailed("safekit %s -m %s failed".formatted(name, module));
+        }
     }
 
     @Override

@@ -2,14 +2,19 @@ package safekit.node.command;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.service.Mode;
 import safekit.core.local.LocalMessage.Request;
+import safekit.core.status.ReportedProblem;
+import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.install.Modules;
 import safekit.node.local.Answer;
 import safekit.node.local.CommandFailed;
+import safekit.node.maintenance.MaintenanceKeeper;
+import safekit.node.store.MaintenanceFiles;
 import safekit.node.store.UserSetting;
 import safekit.node.supervision.Supervisor;
 import safekit.node.warden.Records;
@@ -19,11 +24,13 @@ import safekit.node.warden.Records;
  * off. The switches stay until the module is configured again.
  */
 public final class SwitchVerbs {
+    private final Home home;
     private final Modules modules;
     private final Supervisor supervisor;
     private final Records records;
 
-    public SwitchVerbs(Modules modules, Supervisor supervisor, Records records) {
+    public SwitchVerbs(Home home, Modules modules, Supervisor supervisor, Records records) {
+        this.home = home;
         this.modules = modules;
         this.supervisor = supervisor;
         this.records = records;
@@ -46,10 +53,27 @@ public final class SwitchVerbs {
         commands.query("errd list", this::list);
     }
 
+    /** The switches that are off, with who set them and when, for {@code safekit status}. */
+    public List<ReportedProblem> notices() throws IOException {
+        var notices = new ArrayList<ReportedProblem>();
+        for (String module : modules.configured()) {
+            for (String name : UserSetting.ALL) {
+                UserSetting setting = UserSetting.of(home.module(module), name);
+                UserSetting.Change off = setting.switchedOff();
+                if (off != null) {
+                    notices.add(
+                            MaintenanceKeeper.REPORTS.switchedOff(
+                                    module, name, off.author(), off.since()));
+                }
+            }
+        }
+        return notices;
+    }
+
     private int boot(Invocation call, Answer answer) throws IOException, CommandFailed {
         ModuleHome module = modules.requiredActive(call.module());
         String value = call.required("value");
-        UserSetting.of(module, UserSetting.BOOT).write(value.equals("on"));
+        UserSetting.of(module, UserSetting.BOOT).write(value.equals("on"), call.author());
         return supervisor.runs(module.name())
                 ? tell(module.name(), answer, UserSetting.BOOT, value)
                 : 0;
@@ -82,7 +106,11 @@ public final class SwitchVerbs {
                     case "on", "resume" -> "on";
                     default -> "off";
                 };
-        UserSetting.of(module, name).write(value.equals("on"));
+        UserSetting.of(module, name).write(value.equals("on"), call.author());
+        if (value.equals("on") && new MaintenanceFiles(module).window().on()) {
+            answer.error(
+                    "Note: this takes effect after: safekit maintenance off -m " + module.name());
+        }
         if (!supervisor.runs(module.name())) {
             String resource = "usersetting." + name;
             records.setResource(module.name(), resource, value, call.author());

@@ -118,7 +118,8 @@ public final class WhatIfVerb {
                                 ? new DisplayState(ModuleState.PRIM, Substate.Ready)
                                 : DisplayState.PEER_UNKNOWN,
                 supervisor.settings().failover(home),
-                !known.getOrDefault("usersetting.checker", "on").equals("off"),
+                !known.getOrDefault("usersetting.checker", "on").equals("off")
+                        && !known.getOrDefault("usersetting.maintenance", "off").equals("on"),
                 KeptLoopCounter.open(home).read(now),
                 service.loopLimit(),
                 now);

@@ -169,6 +169,14 @@ public final class ProcessMonitor implements AutoCloseable {
         }
     }
 
+    /** The resources of the elements that are monitored now and have an action. */
+    public List<String> activeResources() {
+        return entries.stream()
+                .filter(entry -> entry.window != 0 && !entry.process.action().equals("noaction"))
+                .map(entry -> resource(entry.process))
+                .toList();
+    }
+
     /** The classes of all monitored elements. */
     public Set<String> classes() {
         return entries.stream()

@@ -57,7 +57,7 @@ public final class Systemctl {
     }
 
     /** Returns the standard output. Fails with systemctl's own message unless it exits with 0. */
-    String run(List<String> arguments) throws IOException {
+    public String run(List<String> arguments) throws IOException {
         var command = new ArrayList<>(List.of(program));
         command.addAll(arguments);
         long deadline = System.nanoTime() + TIMEOUT.toNanos();

@@ -99,6 +99,7 @@ final class MirrorProcess implements ModuleProcess {
         replication.start(new FromReplication());
         String failover = start.failover() ? "on" : "off";
         loop.post(() -> parts.board().set("usersetting.failover", failover, "safekit"));
+        boolean failsOver = start.failover() && parts.maintenance().acts();
         parts.start(start);
         long bootId = BootId.read();
         boolean anchorHolds = replication.anchorHolds(tuple.tuple());
@@ -112,9 +113,15 @@ final class MirrorProcess implements ModuleProcess {
                                 bootId,
                                 anchorHolds,
                                 start.receiver(),
-                                start.failover(),
+                                failsOver,
                                 start.reservedNanos(),
                                 start.order()));
+        loop.post(this::maintenanceChanged);
+    }
+
+    @Override
+    public void maintenanceChanged() {
+        requests.applySwitches();
     }
 
     @Override

@@ -75,9 +75,16 @@ final class MirrorRequests {
     /** Switches failover. safeadmin stores the switch and gives it to each process. */
     private Answer failover(String value) {
         Requests.show(parts, "failover", value);
-        boolean on = value.equals("on");
-        loop.raise(now -> new Event.FailoverSet(now, on));
+        applySwitches();
         parts.updateSoon();
         return Answer.ok("");
+    }
+
+    /** Tells the automaton what the failover switch and planned maintenance allow. */
+    void applySwitches() {
+        boolean on = parts.failoverOn();
+        boolean kept = parts.maintenance().keepsRoles();
+        loop.raise(now -> new Event.FailoverSet(now, on));
+        loop.raise(now -> new Event.RolesKept(now, kept));
     }
 }

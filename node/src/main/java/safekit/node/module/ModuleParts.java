@@ -2,6 +2,7 @@ package safekit.node.module;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
@@ -14,6 +15,8 @@ import safekit.core.config.module.service.BootSetting;
 import safekit.core.config.module.service.Mode;
 import safekit.core.failover.Resources;
 import safekit.core.failover.Verdict;
+import safekit.core.maintenance.Directive;
+import safekit.core.maintenance.Observation;
 import safekit.core.message.Message;
 import safekit.core.mirror.LoopGate;
 import safekit.core.script.Action;
@@ -25,6 +28,7 @@ import safekit.node.report.Journal;
 import safekit.node.report.ResourceBoard;
 import safekit.node.script.Scripts;
 import safekit.node.store.KeptLoopCounter;
+import safekit.node.store.MaintenanceFiles;
 import safekit.node.store.ResourceStore;
 import safekit.node.store.UserSetting;
 
@@ -48,6 +52,7 @@ final class ModuleParts {
     private volatile BooleanSupplier missed = () -> true;
 
     private final MonitoredProcesses processes;
+    private final MaintenanceMode maintenance;
     private final ScriptWindows windows;
     private final TaskRunner tasks;
     private final ModuleLoop<?> loop;
@@ -70,6 +75,7 @@ final class ModuleParts {
         this.journal = journal;
         this.scripts = scripts;
         this.loop = loop;
+        maintenance = new MaintenanceMode(new MaintenanceFiles(home).directive());
         store = new ResourceStore(home.resources());
         store.clear();
         board = new ResourceBoard(store, journal::cause);
@@ -108,6 +114,9 @@ final class ModuleParts {
         String configured = config.service().boot().word();
         String boot = boots == null ? configured : boots ? "on" : "off";
         loop.post(() -> board.set("usersetting.boot", boot, "safekit"));
+        if (!maintenance.acts()) {
+            loop.post(() -> Requests.show(this, MaintenanceMode.NAME, "on"));
+        }
         loop.post(processes::declare);
         LoopGate.Passed _ = maxLoop.pass(start.order());
     }
@@ -176,7 +185,38 @@ final class ModuleParts {
 
     /** Whether failover rules about checkers are in effect. */
     boolean checkersOn() {
-        return isOn(UserSetting.CHECKER);
+        return isOn(UserSetting.CHECKER) && maintenance.acts();
+    }
+
+    /** Whether automatic failover is in effect. */
+    boolean failoverOn() {
+        return isOn(UserSetting.FAILOVER) && maintenance.acts();
+    }
+
+    MaintenanceMode maintenance() {
+        return maintenance;
+    }
+
+    /** Applies a directive of planned maintenance. Returns whether it is a new one. */
+    boolean apply(Directive directive) {
+        boolean acted = maintenance.acts();
+        if (!maintenance.set(directive)) {
+            return false;
+        }
+        if (acted != maintenance.acts()) {
+            Requests.show(this, MaintenanceMode.NAME, acted ? "on" : "off");
+        }
+        windows.show();
+        loop.turnSoon();
+        return true;
+    }
+
+    /** Evaluates whether supervision could resume after maintenance. */
+    Observation observe(DisplayState state) {
+        var values = new TreeMap<String, String>();
+        checkers.activeResources().forEach(name -> values.put(name, board.value(name)));
+        processes.activeResources().forEach(name -> values.put(name, board.value(name)));
+        return maintenance.observe(state, values);
     }
 
     /** Tells that this failover rule acts. Its cause is the last change of one of its resources. */
@@ -190,8 +230,9 @@ final class ModuleParts {
     }
 
     private void show(Windows now) {
-        checkers.show(now, checkersOn());
-        processes.show(now, isOn(UserSetting.ERRD));
+        checkers.show(now, isOn(UserSetting.CHECKER) && maintenance.monitors());
+        processes.show(now, isOn(UserSetting.ERRD) && maintenance.monitors());
+        processes.setActing(maintenance.acts());
     }
 
     /**

@@ -125,6 +125,9 @@ interface ModuleProcess {
     /** Whether no transition is under way, with its scripts, mounts and addresses. */
     boolean settled();
 
+    /** Called when {@link ModuleParts#maintenance} has changed. */
+    default void maintenanceChanged() {}
+
     /**
      * Takes over the active configuration while the module is {@link #settled}. Afterwards the
      * script {@code update} runs.

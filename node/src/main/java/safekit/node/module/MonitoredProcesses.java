@@ -42,6 +42,7 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
     private ActiveClasses classes = ActiveClasses.NONE;
     private Windows windows = Windows.CLOSED;
     private boolean on = true;
+    private boolean acting = true;
 
     /** An order that a failure asks for, and its cause. */
     private record Due(Order order, long cause) {}
@@ -106,6 +107,18 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
         show();
     }
 
+    /** Sets whether failures trigger their actions. At the end of maintenance they do not yet. */
+    void setActing(boolean wanted) {
+        acting = wanted;
+        if (!acting) {
+            due.clear();
+        }
+    }
+
+    List<String> activeResources() {
+        return monitor.activeResources();
+    }
+
     Set<String> classes() {
         return monitor.classes();
     }
@@ -146,7 +159,7 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
     public void failed(MonitoredProcess process, int running, boolean again) {
         String name = process.name();
         boolean idle = again && process.action().equals("noaction");
-        if (idle || handlers.contains(name)) {
+        if (idle || !acting || handlers.contains(name)) {
             return;
         }
         Message missing =

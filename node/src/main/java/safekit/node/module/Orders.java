@@ -108,7 +108,7 @@ final class Orders {
      * they will be asked for again.
      */
     void follow(ModuleParts of) {
-        if (of.checkers().takeRestart(automaton.ready())) {
+        if (of.maintenance().acts() && of.checkers().takeRestart(automaton.ready())) {
             journal.begins();
             give(new Order(Command.stopstart, false, "called by modulecheck", true, ""), _ -> {});
         }

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import safekit.core.base.ModuleState;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.failover.Resources;
+import safekit.core.maintenance.Directive;
 import safekit.core.message.LogLine;
 import safekit.core.message.Message;
 import safekit.core.mirror.Order;
@@ -100,6 +101,7 @@ final class Requests {
                     answer.complete(Answer.ok(""));
                 }
                 case UserSetting.ERRD -> answer.complete(processes(words));
+                case MaintenanceMode.NAME -> answer.complete(maintenance(word(words, 1)));
                 case "loop" -> answer.complete(loop(word(words, 1)));
                 default -> module.ask(words, answer::complete);
             }
@@ -210,6 +212,14 @@ final class Requests {
         parts.windows().show();
         parts.updateSoon();
         return Answer.ok("");
+    }
+
+    /** Applies a directive of planned maintenance, and answers with what the module observes. */
+    private Answer maintenance(String directive) {
+        if (parts.apply(Directive.parse(directive))) {
+            module.maintenanceChanged();
+        }
+        return Answer.ok(parts.observe(module.shown()).print() + "\n");
     }
 
     private Answer processes(List<String> words) {

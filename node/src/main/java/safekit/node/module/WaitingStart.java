@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
+import safekit.core.maintenance.Observation;
 import safekit.core.message.Message;
 import safekit.core.mirror.Command;
 import safekit.node.home.ModuleHome;
@@ -126,6 +127,7 @@ final class WaitingStart {
             case "get" -> Requests.value(board, Requests.word(words, 1));
             case OrderWords.VERB -> order(OrderWords.read(words).command());
             case "config", "cluster", "boot", "checker", "failover" -> Requests.Answer.ok("");
+            case MaintenanceMode.NAME -> Requests.Answer.ok(Observation.STANDBY.print());
             default -> Requests.Answer.error("the module waits: " + reason);
         };
     }

@@ -2,6 +2,7 @@ package safekit.node.store;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,9 @@ public record UserSetting(Path file) {
     /** The switch of {@code safekit boot}. */
     public static final String BOOT = "boot";
 
+    /** The names of all switches. */
+    public static final List<String> ALL = List.of(FAILOVER, CHECKER, ERRD, BOOT);
+
     public static UserSetting of(ModuleHome module, String name) {
         return new UserSetting(module.userVar().resolve("usersetting." + name));
     }
@@ -47,7 +51,9 @@ public record UserSetting(Path file) {
 
     /** Removes the switch. Returns whether an administrator had set it. */
     public boolean forget() throws IOException {
-        return Files.deleteIfExists(file);
+        boolean set = Files.deleteIfExists(file);
+        Files.deleteIfExists(authorFile());
+        return set;
     }
 
     /** The position of the switch; null when no administrator has set it. */
@@ -55,7 +61,36 @@ public record UserSetting(Path file) {
         return Files.exists(file) ? Files.readString(file).trim().equals("on") : null;
     }
 
-    public void write(boolean on) throws IOException {
+    /** Sets the switch, and records who did. */
+    public void write(boolean on, String author) throws IOException {
+        DurableFile.write(authorFile(), author + "\n");
         DurableFile.write(file, on ? "on\n" : "off\n");
+    }
+
+    /**
+     * Who set a switch, and when.
+     *
+     * @param author empty if an earlier version stored the switch
+     * @param since in seconds since 1970
+     */
+    public record Change(String author, long since) {}
+
+    /** Who switched it off; null unless it is off. */
+    public @Nullable Change switchedOff() throws IOException {
+        try {
+            if (!Boolean.FALSE.equals(read())) {
+                return null;
+            }
+            String author =
+                    Files.exists(authorFile()) ? Files.readString(authorFile()).strip() : "";
+            return new Change(author, Files.getLastModifiedTime(file).toInstant().getEpochSecond());
+        } catch (NoSuchFileException forgottenMeanwhile) {
+            return null;
+        }
+    }
+
+    /** A file of its own, because earlier versions expect nothing but the position in the first. */
+    private Path authorFile() {
+        return file.resolveSibling(file.getFileName() + ".author");
     }
 }

@@ -1,0 +1,68 @@
+package safekit.node.module;
+
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import safekit.core.base.DisplayState;
+import safekit.core.base.Substate;
+import safekit.core.maintenance.Directive;
+import safekit.core.maintenance.Directive.Supervision;
+import safekit.core.maintenance.Observation;
+
+/**
+ * What planned maintenance demands of this module process. Once that has started, only the thread
+ * that decides may use it.
+ */
+final class MaintenanceMode {
+    /** The verb of safeadmin's request, and the name of the resource behind {@code usersetting}. */
+    static final String NAME = "maintenance";
+
+    private Directive directive;
+
+    /** When the observation began, or the module was last seen changing its state. */
+    private long observedSince = System.nanoTime();
+
+    MaintenanceMode(Directive initial) {
+        directive = initial;
+    }
+
+    /** Takes another directive. Returns whether it differs. */
+    boolean set(Directive next) {
+        if (next.supervision() != directive.supervision()) {
+            observedSince = System.nanoTime();
+        }
+        boolean changed = !next.equals(directive);
+        directive = next;
+        return changed;
+    }
+
+    /** Whether checkers and process monitoring run. */
+    boolean monitors() {
+        return directive.supervision() != Supervision.SUSPENDED;
+    }
+
+    /** Whether their results and the loss of the primary may trigger actions. */
+    boolean acts() {
+        return directive.supervision() == Supervision.ACTIVE;
+    }
+
+    /** Whether {@code defaultprim} is suspended. */
+    boolean keepsRoles() {
+        return directive.keepRoles();
+    }
+
+    /**
+     * Evaluates whether supervision could resume.
+     *
+     * @param values the resources of the active checkers and monitored processes
+     */
+    Observation observe(DisplayState state, Map<String, String> values) {
+        if (directive.supervision() != Supervision.OBSERVING) {
+            return Observation.PENDING;
+        }
+        long now = System.nanoTime();
+        if (state.substate() == Substate.Transient) {
+            observedSince = now;
+        }
+        return Observation.of(state, values, TimeUnit.NANOSECONDS.toSeconds(now - observedSince));
+    }
+}
