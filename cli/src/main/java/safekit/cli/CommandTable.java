@@ -222,6 +222,7 @@ final class CommandTable {
                 Shape.of("second", "start as secondary")
                         .module()
                         .caller()
+                        .word("discard", "discard", false, "discard")
                         .word("fullsync", "fullsync", false, "fullsync"));
         add(
                 Shape.of("secondforce", "start as secondary, copy what is newer than a date")
@@ -380,7 +381,7 @@ final class CommandTable {
     }
 
     private static void quarantine() {
-        add(Shape.of("quarantine list", "what split brains overwrote on this node").module());
+        add(Shape.of("quarantine list", "files of this node that resyncs replaced").module());
         add(
                 Shape.of("quarantine show", "the files of a quarantine")
                         .module()
@@ -390,6 +391,10 @@ final class CommandTable {
                         .module()
                         .word("id", "id", true)
                         .word("file", "directory", true));
+        add(
+                Shape.of("quarantine acknowledge", "keep it, but stop reporting it in status")
+                        .module()
+                        .word("id", "id|all", false));
         add(
                 Shape.of("quarantine purge", "remove a quarantine, or all, for ever")
                         .module()

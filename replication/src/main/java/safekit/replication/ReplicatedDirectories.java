@@ -9,8 +9,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.linux.file.FileStatus;
@@ -22,6 +24,8 @@ import safekit.linux.mount.Fence;
 import safekit.linux.sys.CallFailed;
 import safekit.linux.sys.Errno;
 import safekit.linux.sys.Files;
+import safekit.replication.quarantine.QuarantineOrder;
+import safekit.replication.secondary.OwnFiles;
 import safekit.replication.selection.Exclusions;
 import safekit.replication.selection.Selection;
 import safekit.replication.tree.HandleTree;
@@ -116,6 +120,12 @@ public final class ReplicatedDirectories implements Closeable {
         for (Path path : paths) {
             boolean _ = Fence.raise(path);
         }
+    }
+
+    /** Copies all replicated files to a quarantine; see {@link OwnFiles#save}. */
+    public void saveOwnFiles(LongFunction<QuarantineOrder> orders, BooleanSupplier cancelled)
+            throws IOException {
+        new OwnFiles(tree(), cancelled).save(orders);
     }
 
     /** The replicated part of the trees below the mounts, for {@link ReplicationEngine}. */

@@ -88,7 +88,7 @@ final class ApplicationCheck {
             case Task.Unmount _ -> mounted = false;
             case Task.TakeAddresses _ -> addressed = true;
             case Task.DropAddresses _ -> addressed = false;
-            case Task.Check _, Task.Script _, Task.Reach _ -> {}
+            case Task.Check _, Task.SaveOwnFiles _, Task.Script _, Task.Reach _ -> {}
         }
     }
 

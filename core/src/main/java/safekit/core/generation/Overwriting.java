@@ -36,6 +36,15 @@ public record Overwriting(Copy plan, Keep keep, long own, long other, boolean gi
                 receiver.id() == 0);
     }
 
+    /**
+     * Whether the next resync is this node's first, so that its directories hold files that SafeKit
+     * knows nothing about. That is not so once a resync has begun, or when an administrator has
+     * declared the files to be a copy of the other node's data.
+     */
+    public static boolean isFirstResync(Tuple receiver) {
+        return receiver.held() == 0 && receiver.consistent() && !receiver.policy().adopts();
+    }
+
     /** The same copy, but the receiver saves nothing. Only the simulator uses it. */
     public Overwriting withoutSaving() {
         return new Overwriting(plan, Keep.NOTHING, own, other, givenUp);

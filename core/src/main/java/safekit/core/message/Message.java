@@ -284,7 +284,14 @@ public enum Message {
             944,
             E,
             "reintegre",
-            "Quarantine <id> does not hold all of <path>: it cannot be read (<why>)");
+            "Quarantine <id> does not hold all of <path>: it cannot be read (<why>)"),
+    FIRST_RESYNC_REFUSED(
+            945,
+            E,
+            "reintegre",
+            "The first resync would replace the files of this node, and they cannot be saved in the"
+                    + " quarantine: <reason>. Nothing was changed. Move the files away, or give them"
+                    + " up with: safekit second discard -m <module>");
 
     private final int key;
     private final Level level;

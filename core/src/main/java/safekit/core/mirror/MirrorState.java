@@ -313,7 +313,7 @@ public final class MirrorState implements Cloneable {
         OFFERED
     }
 
-    /** Whether the script {@code _rfs_presync} has run before a copy. */
+    /** How far the preparations for a resync are, such as the script {@code _rfs_presync}. */
     enum Presync {
         NONE,
         RUNS,

@@ -16,6 +16,7 @@ import safekit.core.message.Message;
  *     copied; 0 = none
  * @param nosync whether the node that gives its role away by {@code swap} waits for the command
  *     {@code second}
+ * @param discard whether the first resync may replace this node's files without saving them
  */
 public record Order(
         Command command,
@@ -24,22 +25,28 @@ public record Order(
         boolean counted,
         String services,
         long since,
-        boolean nosync) {
+        boolean nosync,
+        boolean discard) {
 
     /** An order without the options of {@code secondforce} and {@code swap}. */
     public Order(
             Command command, boolean fullsync, String author, boolean counted, String services) {
-        this(command, fullsync, author, counted, services, 0, false);
+        this(command, fullsync, author, counted, services, 0, false, false);
     }
 
     /** The same order with the date of {@code secondforce -d}. */
     public Order withSince(long seconds) {
-        return new Order(command, fullsync, author, counted, services, seconds, nosync);
+        return new Order(command, fullsync, author, counted, services, seconds, nosync, discard);
     }
 
     /** The same order as {@code swap nosync}. */
     public Order withoutSync() {
-        return new Order(command, fullsync, author, counted, services, since, true);
+        return new Order(command, fullsync, author, counted, services, since, true, discard);
+    }
+
+    /** The same order with or without the consent of {@code second discard}. */
+    public Order withDiscard(boolean consent) {
+        return new Order(command, fullsync, author, counted, services, since, nosync, consent);
     }
 
     private static final String CALLED_BY = "called by ";

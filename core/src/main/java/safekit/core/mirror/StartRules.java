@@ -2,6 +2,7 @@ package safekit.core.mirror;
 
 import safekit.core.base.ModuleState;
 import safekit.core.generation.Meeting;
+import safekit.core.generation.Overwriting;
 import safekit.core.generation.PolicyMoments;
 import safekit.core.generation.Standing;
 import safekit.core.generation.Tuple;
@@ -343,17 +344,33 @@ final class StartRules {
     }
 
     /**
-     * Runs {@code _rfs_presync} before the data becomes a mixture. Returns true when that is done.
+     * Prepares a resync before the data becomes a mixture: runs {@code _rfs_presync}, and before
+     * the first resync saves this node's own files. Returns true when that is done.
      */
     private static boolean presync(Move move) {
         MirrorState s = move.s;
-        if (s.settings.hooks() && s.presync == MirrorState.Presync.NONE) {
+        boolean saves =
+                s.settings.replicated() && Overwriting.isFirstResync(s.tuple) && !s.order.discard();
+        boolean needed = s.settings.hooks() || saves;
+        if (needed && s.presync == MirrorState.Presync.NONE) {
             s.presync = MirrorState.Presync.RUNS;
-            move.because("the peer serves and its data wins: _rfs_presync first");
+            move.because("the peer serves and its data wins: the resync is prepared first");
             ScriptRows.hook(move, "_rfs_presync");
+            if (saves) {
+                move.queue(new Task.SaveOwnFiles());
+            }
             move.reach(Task.Milestone.PRESYNCED);
         }
-        return !s.settings.hooks() || s.presync == MirrorState.Presync.DONE;
+        return !needed || s.presync == MirrorState.Presync.DONE;
+    }
+
+    /** Refuses the first resync, because it would destroy files of which there is no copy. */
+    static void ownFilesNotSaved(Move move, String why) {
+        if (move.s.phase == Phase.ASKING) {
+            move.because("the first resync is refused: " + why);
+            move.log(Message.FIRST_RESYNC_REFUSED.line(why, LogLine.MODULE));
+            LeaveRules.close(move, new MirrorState.Ending(Action.stop, false, false));
+        }
     }
 
     static void presynced(Move move) {

@@ -11,6 +11,9 @@ public sealed interface Task {
     /** Checks that the replicated directories are as the configuration wants them. */
     record Check() implements Task {}
 
+    /** Copies this node's files to the quarantine before its first resync replaces them. */
+    record SaveOwnFiles() implements Task {}
+
     /** Mounts the replicated directories for the application. */
     record Mount() implements Task {}
 
@@ -33,7 +36,7 @@ public sealed interface Task {
     enum Milestone {
         /** The script prestart has ended. */
         PRESTARTED,
-        /** The script {@code _rfs_presync} has ended. */
+        /** The preparations for a resync have ended. */
         PRESYNCED,
         /** The start scripts have ended. */
         READY,

@@ -99,7 +99,11 @@ final class TaskRules {
             case Task.Mount _ -> s.mounted = true;
             case Task.Unmount _ -> s.mounted = false;
             case Task.DropAddresses _ -> s.addressed = false;
-            case Task.TakeAddresses _, Task.Check _, Task.Script _, Task.Reach _ -> {}
+            case Task.TakeAddresses _,
+                    Task.Check _,
+                    Task.SaveOwnFiles _,
+                    Task.Script _,
+                    Task.Reach _ -> {}
         }
     }
 
@@ -111,6 +115,7 @@ final class TaskRules {
         switch (task) {
             case Task.Check _ ->
                     ObstacleRules.failed(move, task, Message.REPLICATION_REFUSED.line(detail));
+            case Task.SaveOwnFiles _ -> StartRules.ownFilesNotSaved(move, detail);
             case Task.Mount _ -> ObstacleRules.failed(move, task, said("mount failed: " + detail));
             case Task.TakeAddresses _ ->
                     ObstacleRules.failed(

@@ -43,6 +43,7 @@ public record StartLog(List<LogLine> lines) {
                 || line.key() == Message.SYNCHRONIZATION_IMPOSSIBLE.key()
                 || line.key() == Message.EXTERNAL_IMPOSSIBLE.key()
                 || line.key() == Message.HINT_EXTERNAL.key()
+                || line.key() == Message.FIRST_RESYNC_REFUSED.key()
                 || (line.key() == Message.PRINT_EVENT.key()
                         && line.text().matches("(prim|second) refused: (?s:.*)"));
     }

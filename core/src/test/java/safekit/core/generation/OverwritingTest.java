@@ -38,6 +38,18 @@ class OverwritingTest {
     }
 
     @Test
+    void only_files_that_no_resync_and_no_administrator_accounts_for_face_a_first_resync() {
+        Tuple fresh = Tuple.empty(17);
+        assertThat(Overwriting.isFirstResync(fresh)).isTrue();
+        assertThat(Overwriting.isFirstResync(PolicyMoments.full(fresh))).isTrue();
+        assertThat(Overwriting.isFirstResync(fresh.receiving())).isFalse();
+        assertThat(Overwriting.isFirstResync(second)).isFalse();
+        assertThat(Overwriting.isFirstResync(second.givenUp())).isFalse();
+        assertThat(Overwriting.isFirstResync(PolicyMoments.restored(fresh, "b1", true))).isFalse();
+        assertThat(Overwriting.isFirstResync(PolicyMoments.trustedUntil(fresh, 9))).isFalse();
+    }
+
+    @Test
     void an_added_directory_is_saved_whatever_the_tuples_say() {
         Overwriting known = Overwriting.of(prim.minted(5), second.stale());
         assertThat(known.withAddedDirectory().keep()).isEqualTo(Keep.EVERYTHING);

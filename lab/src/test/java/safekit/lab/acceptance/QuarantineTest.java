@@ -8,9 +8,11 @@ import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import safekit.lab.host.Await;
 import safekit.lab.host.Cut;
 import safekit.lab.host.Outcome;
 import safekit.lab.observe.Tree;
+import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** After a split brain the losing node's versions of files can be looked at and restored. */
@@ -58,6 +60,27 @@ class QuarantineTest extends OnTwoNodes {
 
     @Test
     @Order(2)
+    void status_reports_it_on_all_nodes_until_it_is_acknowledged() {
+        String advice = "safekit quarantine acknowledge %s -m notes".formatted(onlyQuarantine());
+        for (Node node : pair.nodes()) {
+            Await.until(
+                    node.name() + " reports the quarantine",
+                    PROGRESS,
+                    () -> node.safekit("status").out().contains(advice));
+            Outcome status = node.safekit("status");
+            assertThat(status.exit()).isEqualTo(1);
+            assertThat(status.out()).contains("node2 made during a split brain");
+            assertThat(status.out()).doesNotContain("All is well");
+        }
+        node2.safekit(advice.substring("safekit ".length()).split(" ", -1)).orThrow();
+        for (Node node : pair.nodes()) {
+            Await.until("all is well", PROGRESS, () -> node.safekit("status").exit() == 0);
+        }
+        assertThat(node2.attempt("quarantine", "list").out()).contains("acknowledged");
+    }
+
+    @Test
+    @Order(3)
     void wrong_words_are_refused_and_a_purge_is_for_ever() {
         String id = onlyQuarantine();
         refuses(

@@ -238,7 +238,9 @@ final class Daemon implements AutoCloseable {
         new AddressVerbs(modules, supervisor).register(commands);
         new InitVerbs(modules).register(commands);
         new ClusterVerbs(home, cluster, modules, supervisor, nodes).register(commands);
-        new QuarantineVerbs(modules, supervisor).register(commands);
+        var quarantines = new QuarantineVerbs(home, modules, supervisor);
+        quarantines.register(commands);
+        problems.addSource("the quarantines", quarantines::problems);
         new WhatIfVerb(modules, supervisor, states, records).register(commands);
         var status =
                 new StatusVerb(home, modules, cluster, nodes, conditions, supervisor.questions());

@@ -242,7 +242,9 @@ public final class InstallVerbs {
                         installation.discard(name, directories);
                         return;
                     }
+                    ModuleHome module = modules.required(name);
                     Path keyless = installation.uninstall(name, directories);
+                    QuarantineVerbs.reportKept(module, answer);
                     if (keyless != null) {
                         answer.error(
                                 ("%s does not hold the key of the module: to install it again, copy"

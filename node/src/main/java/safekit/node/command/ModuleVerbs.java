@@ -104,7 +104,7 @@ public final class ModuleVerbs {
         }
         stops.awaitEnd(name, command.name(), answer);
         if (supervisor.runs(name)) {
-            if (since != 0) {
+            if (since != 0 || call.has("discard")) {
                 throw new CommandFailed(
                         "the module %1$s is running: stop it first with safekit stop -m %1$s"
                                 .formatted(name));
@@ -116,7 +116,7 @@ public final class ModuleVerbs {
         long mark = records.lastLine(name);
         var order = new Order(command, call.has("fullsync"), author(call), false, "");
         try {
-            supervisor.start(name, order.withSince(since));
+            supervisor.start(name, order.withSince(since).withDiscard(call.has("discard")));
         } catch (CommandFailed refused) {
             if (awaited && command == Command.start && supervisor.runs(name)) {
                 return 0; // It has started by itself, after the same wait.

@@ -6,14 +6,20 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.quarantine.Manifest;
 import safekit.core.quarantine.ManifestLine;
+import safekit.core.quarantine.QuarantineReason;
+import safekit.core.status.QuarantineProblems;
+import safekit.core.status.ReportedProblem;
+import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.install.Modules;
 import safekit.node.local.Answer;
@@ -23,18 +29,20 @@ import safekit.replication.quarantine.Quarantines;
 import safekit.replication.quarantine.Restorer;
 
 /**
- * The commands {@code safekit quarantine ...}. A quarantine has the files of a split brain's loser
- * that a reintegration overwrote on this node (docs/decisions/017-quarantine.md).
+ * The commands {@code safekit quarantine ...}. A quarantine holds files of this node that a resync
+ * replaced and the other node never had (docs/decisions/017-quarantine.md).
  */
 public final class QuarantineVerbs {
     private static final String ALL = "all";
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'", Locale.ROOT);
 
+    private final Home home;
     private final Modules modules;
     private final Supervisor supervisor;
 
-    public QuarantineVerbs(Modules modules, Supervisor supervisor) {
+    public QuarantineVerbs(Home home, Modules modules, Supervisor supervisor) {
+        this.home = home;
         this.modules = modules;
         this.supervisor = supervisor;
     }
@@ -43,7 +51,47 @@ public final class QuarantineVerbs {
         commands.look("quarantine list", this::list);
         commands.look("quarantine show", this::show);
         commands.modify("quarantine restore", this::restore);
+        commands.modify("quarantine acknowledge", this::acknowledge);
         commands.modify("quarantine purge", this::purge);
+    }
+
+    /** What status reports about the quarantines that nobody has acknowledged. */
+    public List<ReportedProblem> problems() throws IOException {
+        var problems = new ArrayList<ReportedProblem>();
+        for (String module : modules.installed().keySet()) {
+            var all = new Quarantines(home.module(module).quarantine());
+            var open = new TreeMap<String, QuarantineReason>();
+            for (String id : all.ids()) {
+                if (!all.isAcknowledged(id)) {
+                    all.reason(id).ifPresent(reason -> open.put(id, reason));
+                }
+            }
+            problems.addAll(QuarantineProblems.of(module, open));
+        }
+        return problems;
+    }
+
+    /** Reports the quarantines that remain after a module was uninstalled. */
+    static void reportKept(ModuleHome module, Answer answer) {
+        if (Files.exists(module.quarantine())) {
+            answer.line(
+                    ("The quarantines of %s stay in %s. To restore or purge them, install the"
+                                    + " module again.")
+                            .formatted(module.name(), module.quarantine()));
+        }
+    }
+
+    private void acknowledge(Invocation call, Answer answer) throws IOException, CommandFailed {
+        Quarantines all = of(call);
+        boolean every = !call.has("id") || call.text("id").equals(ALL);
+        List<String> ids = every ? all.ids() : List.of(known(all, call));
+        for (String id : ids) {
+            all.acknowledge(id);
+            answer.line("acknowledged " + id);
+        }
+        if (ids.isEmpty()) {
+            answer.line("%s has no quarantine on this node".formatted(call.module()));
+        }
     }
 
     private Quarantines of(Invocation call) throws IOException, CommandFailed {
@@ -64,7 +112,12 @@ public final class QuarantineVerbs {
     private static String summary(Quarantines all, String id) {
         try {
             Manifest one = all.read(id);
-            return "%d files, %d bytes%s".formatted(one.kept().size(), one.bytes(), remarks(one));
+            return "%d files, %d bytes%s%s"
+                    .formatted(
+                            one.kept().size(),
+                            one.bytes(),
+                            remarks(one),
+                            all.isAcknowledged(id) ? ", acknowledged" : "");
         } catch (IOException unreadable) {
             return "cannot be read: " + unreadable.getMessage();
         }
@@ -86,13 +139,15 @@ public final class QuarantineVerbs {
         answer.line(
                 "Begun: " + DATE.format(Instant.parse(heading.begun()).atOffset(ZoneOffset.UTC)));
         answer.line("Reason: " + heading.reason());
-        answer.line("Data: %016x, replaced by %016x".formatted(heading.own(), heading.other()));
-        answer.line(
-                "Kept: "
-                        + (heading.byFile()
-                                ? "all files that were overwritten"
-                                : "what this node had changed")
-                        + remarks(one));
+        String scope = "all files that this node had";
+        if (QuarantineReason.of(heading) != QuarantineReason.FIRST_RESYNC) {
+            answer.line("Data: %016x, replaced by %016x".formatted(heading.own(), heading.other()));
+            scope =
+                    heading.byFile()
+                            ? "all files that were overwritten"
+                            : "what this node had changed";
+        }
+        answer.line("Kept: " + scope + remarks(one));
         one.kept().values().forEach(kept -> answer.line(line(one, kept)));
         one.removed().forEach(name -> answer.line("removed   " + Quarantines.path(one, name)));
     }

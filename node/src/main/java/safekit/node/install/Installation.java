@@ -18,6 +18,7 @@ import safekit.node.disk.FileTree;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.CommandFailed;
+import safekit.replication.quarantine.Quarantines;
 
 /** Does {@code safekit module install} and {@code module uninstall}. */
 public final class Installation {
@@ -101,8 +102,8 @@ public final class Installation {
     }
 
     /**
-     * Packs the module into a backup in Application_Modules/backup and removes all its files. The
-     * caller has deconfigured it.
+     * Packs the module into a backup in Application_Modules/backup and removes all its files but
+     * its quarantines, which may be the only copy of some data. The caller has deconfigured it.
      *
      * @param directories the directories that it replicated; they keep their data and lose the
      *     module's mark
@@ -115,7 +116,9 @@ public final class Installation {
         boolean hasKey = Files.exists(module.current().resolve(KEY));
         ModuleArchive.pack(module.current(), backup);
         discard(name, directories);
-        FileTree.delete(module.userVar());
+        if (new Quarantines(module.quarantine()).ids().isEmpty()) {
+            FileTree.delete(module.userVar());
+        }
         return hasKey ? backup : null;
     }
 

@@ -63,7 +63,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
     private @Nullable Heartbeats heartbeats;
     private @Nullable RefusedTraffic refused;
     private Witnesses witnesses;
-    private MirrorState state;
+    private volatile MirrorState state;
 
     MirrorEdge(
             MirrorState idle,
@@ -233,6 +233,8 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
                 return parts.scripts().run(call);
             }
             case Task.Check _ -> means.replication().check();
+            case Task.SaveOwnFiles _ ->
+                    means.replication().saveOwnFiles(() -> state.phase() != Phase.ASKING);
             case Task.Mount _ -> {
                 // Whether somebody has the addresses is asked while the directories are mounted.
                 means.addresses().expect();

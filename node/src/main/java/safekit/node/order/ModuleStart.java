@@ -46,6 +46,7 @@ public record ModuleStart(
                 "author=" + order.author(),
                 "counted=" + (order.counted() ? 1 : 0),
                 "since=" + order.since(),
+                "discard=" + (order.discard() ? 1 : 0),
                 "id=" + moduleId,
                 "node=" + nodeName);
     }
@@ -68,7 +69,8 @@ public record ModuleStart(
                                 named.getOrDefault("author", Order.AUTOMATIC.author()),
                                 on(named.getOrDefault("counted", "0")),
                                 "")
-                        .withSince(number(named, "since", 0));
+                        .withSince(number(named, "since", 0))
+                        .withDiscard(on(named.getOrDefault("discard", "0")));
         return new ModuleStart(
                 home.module(words.get(2)),
                 (int) number(named, "id", 1),

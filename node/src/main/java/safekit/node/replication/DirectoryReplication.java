@@ -2,17 +2,14 @@ package safekit.node.replication;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.Check;
-import safekit.core.bytes.Bytes;
 import safekit.core.config.module.replication.Rfs;
 import safekit.core.generation.Meeting;
 import safekit.core.generation.Overwriting;
@@ -21,7 +18,6 @@ import safekit.core.message.Message;
 import safekit.core.mirror.Control;
 import safekit.core.mirror.Effect;
 import safekit.core.mirror.Event;
-import safekit.core.quarantine.ManifestLine;
 import safekit.core.wire.Signal;
 import safekit.linux.clock.BootClock;
 import safekit.linux.fuse.FuseOptions;
@@ -32,7 +28,6 @@ import safekit.node.report.Journal;
 import safekit.node.setup.ModuleSetup;
 import safekit.replication.ReplicatedDirectories;
 import safekit.replication.ReplicationEngine;
-import safekit.replication.quarantine.QuarantineOrder;
 import safekit.replication.quarantine.Quarantines;
 import safekit.replication.settings.CopyProgress;
 import safekit.replication.settings.Figures;
@@ -48,7 +43,7 @@ public final class DirectoryReplication implements Replication {
     private final Supplier<Tuple> tuple;
     private final Journal journal;
     private final String module;
-    private final Quarantines kept;
+    private final QuarantineOrders quarantines;
     private final ReplicatedDirectories served;
     private @Nullable ReplicationEngine engine;
     private final FuseOptions options;
@@ -71,7 +66,6 @@ public final class DirectoryReplication implements Replication {
         rfs = setup.config().replication();
         settings = RfsSettings.settings(setup, rfs, incarnation);
         module = setup.home().name();
-        kept = new Quarantines(setup.home().quarantine());
         options = RfsSettings.options(rfs);
         directories = rfs.directories().size();
         served =
@@ -79,6 +73,11 @@ public final class DirectoryReplication implements Replication {
                         rfs.directories(),
                         rfs.acl(),
                         note -> journal.trace("not replicated: " + note, 0));
+        quarantines =
+                new QuarantineOrders(
+                        new Quarantines(setup.home().quarantine()),
+                        IntStream.range(0, directories).mapToObj(served::path).toList(),
+                        journal);
         Files.deleteIfExists(setup.home().opened());
         if (tuple.get().guarded()) {
             served.fence();
@@ -130,9 +129,7 @@ public final class DirectoryReplication implements Replication {
             case Effect.Receive(long session, Overwriting overwriting) -> {
                 fence();
                 beginsToReceive(overwriting.plan());
-                boolean added = added();
-                Overwriting known = added ? overwriting.withAddedDirectory() : overwriting;
-                to.receive(session, tuple.get(), quarantine(known));
+                to.receive(session, tuple.get(), quarantines.forResync(overwriting, added()));
             }
             case Effect.Lead(long session) -> to.lead(session);
             case Effect.Follow(long session) -> to.follow(session);
@@ -168,31 +165,11 @@ public final class DirectoryReplication implements Replication {
         }
     }
 
-    /**
-     * Where to keep this node's own changes, when the sender has never had them. The copy would
-     * overwrite them.
-     */
-    private Optional<QuarantineOrder> quarantine(Overwriting overwriting) {
-        if (overwriting.keep() == Overwriting.Keep.NOTHING) {
-            return Optional.empty();
-        }
-        var heading =
-                new ManifestLine.Heading(
-                        Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
-                        overwriting.own(),
-                        overwriting.other(),
-                        overwriting.keep() == Overwriting.Keep.EVERYTHING,
-                        overwriting.givenUp()
-                                ? "an administrator gave this data up for that of the other server"
-                                : "both servers went on by themselves, the data of the other one"
-                                        + " is kept");
-        var roots = new ArrayList<ManifestLine.Root>();
-        for (int i = 0; i < directories; i++) {
-            byte[] path = served.path(i).toString().getBytes(StandardCharsets.UTF_8);
-            roots.add(new ManifestLine.Root(i, Bytes.copyOf(path)));
-        }
-        return Optional.of(
-                new QuarantineOrder(kept, heading, roots, line -> journal.write(line, 0)));
+    /** The files are write-protected first, so that nothing is changed after it was saved. */
+    @Override
+    public void saveOwnFiles(BooleanSupplier cancelled) throws IOException {
+        served.fence();
+        served.saveOwnFiles(quarantines::forFirstResync, cancelled);
     }
 
     /** Writes to the log how the reintegration copies, and which directories. */
@@ -352,7 +329,7 @@ public final class DirectoryReplication implements Replication {
     @Override
     public void close() {
         try {
-            served.unmount();
+            unmount();
             if (engine != null) {
                 engine.close();
             }

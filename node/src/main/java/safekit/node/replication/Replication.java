@@ -2,6 +2,7 @@ package safekit.node.replication;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import safekit.core.config.module.replication.Rfs;
 import safekit.core.generation.Tuple;
@@ -70,6 +71,12 @@ public interface Replication extends AutoCloseable {
      * calls it.
      */
     default void check() throws IOException {}
+
+    /**
+     * Copies this node's files to the quarantine before its first resync, or fails with the reason.
+     * The thread for steps of transitions calls it.
+     */
+    default void saveOwnFiles(BooleanSupplier cancelled) throws IOException {}
 
     /** What the stream did since the last call; empty without a stream. For one thread only. */
     Optional<Figures> figures();

@@ -81,7 +81,7 @@ public final class QuarantineWriter {
         return new QuarantineWriter(all, id, all.read(id), whole, content);
     }
 
-    private static void sync(Path directory) throws IOException {
+    static void sync(Path directory) throws IOException {
         try (FileChannel channel = FileChannel.open(directory)) {
             channel.force(true);
         }

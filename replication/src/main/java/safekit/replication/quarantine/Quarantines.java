@@ -1,9 +1,12 @@
 package safekit.replication.quarantine;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -19,6 +22,7 @@ import safekit.core.bytes.Bytes;
 import safekit.core.bytes.Refused;
 import safekit.core.quarantine.Manifest;
 import safekit.core.quarantine.ManifestLine;
+import safekit.core.quarantine.QuarantineReason;
 
 /**
  * All quarantines of one module: {@code SAFEUSERVAR/quarantine/<date>-<id of the data>}, each with
@@ -27,6 +31,8 @@ import safekit.core.quarantine.ManifestLine;
 public record Quarantines(Path directory) {
     private static final String MANIFEST = "manifest";
     private static final String CONTENT = "content";
+    private static final String ACKNOWLEDGED = "acknowledged";
+    private static final int MAX_HEADING_BYTES = 4096;
     private static final Pattern ID = Pattern.compile("[0-9]{8}T[0-9]{6}Z-[0-9a-f]{16}");
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT);
@@ -105,8 +111,73 @@ public record Quarantines(Path directory) {
         }
     }
 
+    /**
+     * Why a quarantine was made. Reads only the first line of its manifest. Empty when the power
+     * failed before that line was written, so that the quarantine holds nothing.
+     */
+    public Optional<QuarantineReason> reason(String id) throws IOException {
+        byte[] start;
+        try (InputStream in = Files.newInputStream(manifest(id))) {
+            start = in.readNBytes(MAX_HEADING_BYTES);
+        } catch (NoSuchFileException notBegun) {
+            return Optional.empty();
+        }
+        String[] lines = new String(start, StandardCharsets.US_ASCII).split("\n", 2);
+        if (lines.length < 2) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(QuarantineReason.of(Manifest.of(List.of(lines[0])).heading()));
+        } catch (Refused damaged) {
+            return Optional.of(QuarantineReason.SPLIT_BRAIN); // It may hold anything.
+        }
+    }
+
+    /** Records that an administrator has seen what the quarantine holds now. */
+    public void acknowledge(String id) throws IOException {
+        Files.writeString(
+                acknowledgement(id),
+                manifestLength(id),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.TRUNCATE_EXISTING,
+                StandardOpenOption.SYNC);
+        QuarantineWriter.sync(directory.resolve(id));
+    }
+
+    /** Whether the quarantine was acknowledged, and nothing has been added to it since. */
+    public boolean isAcknowledged(String id) throws IOException {
+        try {
+            return Files.readString(acknowledgement(id), StandardCharsets.ISO_8859_1)
+                    .equals(manifestLength(id));
+        } catch (NoSuchFileException never) {
+            return false;
+        }
+    }
+
+    private Path acknowledgement(String id) {
+        return directory.resolve(id).resolve(ACKNOWLEDGED);
+    }
+
+    private String manifestLength(String id) throws IOException {
+        return (Files.exists(manifest(id)) ? Files.size(manifest(id)) : 0) + "\n";
+    }
+
+    /**
+     * Deletes what a crash has left of attempts to save files before a first resync. No resync
+     * follows such an attempt, so the files themselves were not touched.
+     */
+    public void purgeUnfinishedFirstResyncs() throws IOException {
+        for (String id : ids()) {
+            if (reason(id).equals(Optional.of(QuarantineReason.FIRST_RESYNC))
+                    && !read(id).complete()) {
+                purge(id);
+            }
+        }
+    }
+
     /** Deletes a quarantine for ever. */
     public void purge(String id) throws IOException {
+        Files.deleteIfExists(acknowledgement(id));
         Files.deleteIfExists(manifest(id));
         Files.deleteIfExists(content(id));
         Files.delete(directory.resolve(id));

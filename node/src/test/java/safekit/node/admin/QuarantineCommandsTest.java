@@ -1,0 +1,59 @@
+package safekit.node.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import safekit.core.quarantine.ManifestLine;
+import safekit.core.quarantine.QuarantineReason;
+
+/** What acknowledging a quarantine and uninstalling its module do to it. */
+class QuarantineCommandsTest {
+    private static final String ID = "20261129T094000Z-0000000000000011";
+    private static final String MODULE = "module=mirror";
+
+    @TempDir Path directory;
+    private TestNode node;
+    private Path manifest;
+
+    @BeforeEach
+    void open() throws IOException {
+        node = new TestNode(directory);
+        TestNode.ok(node.run("module install", MODULE));
+        Path quarantine = node.home.module("mirror").quarantine().resolve(ID);
+        manifest = Files.createDirectories(quarantine).resolve("manifest");
+        String reason = QuarantineReason.SPLIT_BRAIN.text();
+        var heading = new ManifestLine.Heading("2026-11-29T09:40:00Z", 17, 18, false, reason);
+        Files.writeString(manifest, heading.text() + "\n");
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        node.close();
+    }
+
+    @Test
+    void an_acknowledgement_covers_only_what_the_quarantine_held_then() throws IOException {
+        assertThat(node.run("quarantine acknowledge", MODULE).out())
+                .isEqualTo("acknowledged " + ID + "\n");
+        assertThat(node.run("quarantine list", MODULE).out()).contains("acknowledged");
+        Files.writeString(manifest, "removed 0 /more\n", StandardOpenOption.APPEND);
+        assertThat(node.run("quarantine list", MODULE).out()).doesNotContain("acknowledged");
+        TestNode.ok(node.run("quarantine purge", MODULE, "id=" + ID));
+        assertThat(node.run("quarantine list", MODULE).out()).isEmpty();
+    }
+
+    @Test
+    void uninstall_keeps_the_only_copy_of_the_files_and_says_so() throws IOException {
+        assertThat(node.run("module uninstall", MODULE).out())
+                .contains("quarantines of mirror stay");
+        TestNode.ok(node.run("module install", MODULE));
+        assertThat(node.run("quarantine list", MODULE).out()).startsWith(ID);
+    }
+}
