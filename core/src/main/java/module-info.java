@@ -29,6 +29,7 @@ module safekit.core {
     exports safekit.core.failover;
     exports safekit.core.farm;
     exports safekit.core.generation;
+    exports safekit.core.init;
     exports safekit.core.light;
     exports safekit.core.link;
     exports safekit.core.local;

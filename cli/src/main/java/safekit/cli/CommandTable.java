@@ -163,8 +163,9 @@ final class CommandTable {
                         .option("--code", "code", "code", false)
                         .option("--peer", "peer", "node", false)
                         .option("--ip", "ip", "address", false)
-                        .option("--directory", "directory", "directory", false)
+                        .option("--directory", "directory", "directory...", false)
                         .option("--services", "services", "service,service", false)
+                        .option("--source", "source", "node", false)
                         .flag("--yes", "yes"));
         add(Shape.of("module uninstall", "back up and remove a module").module().caller());
         add(Shape.of("module list", "names of the installed modules"));

@@ -2,6 +2,7 @@ package safekit.cli;
 
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
+import java.io.Console;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
@@ -9,69 +10,126 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
 import safekit.core.local.LocalMessage.Request;
+import safekit.core.message.CommandText;
 
 /**
- * Asks a person for what a command lacks. safeadmin knows the questions and checks each answer; a
- * wrong one is asked for again, with those that came after it.
+ * The dialog of {@code safekit init}. safeadmin knows the questions and checks each answer; a wrong
+ * one is asked for again.
  */
 final class Questions {
     /**
-     * The exit code by which safeadmin asks a question; its output is then the question's key, its
-     * text and the usual answer.
+     * The exit code by which safeadmin asks a question. Its output is then one line each for the
+     * question's key, its text and the default answer, followed by lines to show before it.
      */
     private static final int ASKS = 4;
 
+    /** The answer that returns to the previous question. */
+    private static final String BACK = "<";
+
+    /** The words of a request that are no answers. */
+    private static final Set<String> NOT_REPEATED = Set.of("text", "pid", "yes");
+
     private final Path socket;
+    private final BufferedReader input =
+            new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+    private final SequencedMap<String, String> answers = new LinkedHashMap<>();
 
     Questions(Path socket) {
         this.socket = socket;
     }
 
     int ask(Request request) throws IOException, Client.NotRunning, InterruptedException {
-        var people = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        var answers = new LinkedHashMap<String, String>();
+        if (Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent()) {
+            System.out.println("To correct the previous answer, type " + BACK);
+        }
+        int code = dialog(request, false);
+        if (code == 0) {
+            code = new Client(socket).ask(with(request, List.of("dialog=on")));
+        }
+        if (code == 0) {
+            return dialog(request, true);
+        }
+        if (!answers.isEmpty()) {
+            System.err.println("To continue with these answers, corrected as needed:");
+            System.err.println("    " + commandLine(with(request, List.of())));
+        }
+        return code;
+    }
+
+    /**
+     * Asks until safeadmin has no more questions.
+     *
+     * @param made whether the module exists. Then the end of the input means the default answer,
+     *     because scripts may not know the questions that follow the confirmation
+     */
+    private int dialog(Request request, boolean made)
+            throws IOException, Client.NotRunning, InterruptedException {
         String asked = "";
         while (true) {
             var said = new ByteArrayOutputStream();
-            Request next = with(request, answers, List.of("check=on", "asked=" + asked));
-            int code = new Client(socket).ask(next, said);
+            String typed = "typed=" + String.join(",", answers.keySet());
+            var step = new ArrayList<>(List.of("check=on", "asked=" + asked, typed));
+            step.addAll(made ? List.of("made=on") : List.of());
+            int code = new Client(socket).ask(with(request, step), said);
             String text = said.toString(StandardCharsets.UTF_8);
             if (code != ASKS) {
                 System.out.print(text);
-                return code == 0 ? new Client(socket).ask(with(request, answers, List.of())) : code;
+                return code;
             }
-            String[] question = text.split("\n", 3);
+            String[] question = text.split("\n", 4);
             asked = question[0];
-            forgetFrom(asked, answers);
-            String usual = question[2].strip();
-            System.out.print(question[1] + (usual.isEmpty() ? ": " : " [" + usual + "]: "));
+            answers.remove(asked);
+            String usual = question[2];
+            System.out.print(
+                    question[3] + question[1] + (usual.isEmpty() ? ": " : " [" + usual + "]: "));
             System.out.flush();
-            String line = people.readLine();
+            String line = input.readLine();
             if (line == null) {
-                System.out.println();
-                throw new IOException(
-                        "nobody answers, and nothing is changed: give all answers as options, with"
-                                + " --yes");
+                System.out.println(made ? usual : "");
             }
-            answers.put(asked, line.isBlank() ? usual : line.strip());
+            if (line == null && !made) {
+                System.err.println(
+                        "Error: nobody answers, and nothing is changed: give all answers as"
+                                + " options, with --yes");
+                return Main.FAILURE;
+            }
+            if (line != null && line.strip().equals(BACK) && !made) {
+                answers.pollLastEntry();
+                asked = "";
+            } else {
+                answers.put(asked, line == null || line.isBlank() ? usual : line.strip());
+            }
         }
     }
 
-    private static void forgetFrom(String key, Map<String, String> answers) {
-        List<String> keys = List.copyOf(answers.keySet());
-        if (keys.contains(key)) {
-            answers.keySet().removeAll(keys.subList(keys.indexOf(key), keys.size()));
-        }
-    }
-
-    /** The request with these answers, which count more than its options. */
-    private static Request with(Request request, Map<String, String> answers, List<String> more) {
+    /** The request with the answers, which count more than its options. */
+    private Request with(Request request, List<String> more) {
         var words = new ArrayList<>(request.arguments());
         words.removeIf(word -> answers.containsKey(word.split("=", 2)[0]));
         answers.forEach((key, value) -> words.add(key + "=" + value));
         words.addAll(more);
         return new Request(request.user(), request.directory(), request.environment(), words);
+    }
+
+    /** The command that gives the answers of this request as options. */
+    private static String commandLine(Request request) {
+        var line = new StringBuilder("safekit init");
+        for (String word : request.arguments().subList(1, request.arguments().size())) {
+            String[] pair = word.split("=", 2);
+            if (!NOT_REPEATED.contains(pair[0])) {
+                line.append(
+                        switch (pair[0]) {
+                            case "file" -> " ";
+                            case "module" -> " -m ";
+                            default -> " --" + pair[0] + " ";
+                        });
+                line.append(CommandText.shellWord(pair[1].replace('\n', ' ')));
+            }
+        }
+        return line.toString();
     }
 }

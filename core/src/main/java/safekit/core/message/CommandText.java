@@ -30,6 +30,13 @@ public final class CommandText {
         return unit ? "systemctl start safeadmin" : safe + "/private/bin/safeadmin &";
     }
 
+    /** The text as one word of a shell command, quoted if necessary. */
+    public static String shellWord(String text) {
+        return text.matches("[A-Za-z0-9_@%+=:,./-]+")
+                ? text
+                : "'" + text.replace("'", "'\\''") + "'";
+    }
+
     /** The error for a text that is no time, or for a time that its attribute cannot hold. */
     public static String invalidTime(String value, String attribute, String unit) {
         return "Error: invalid value '%s' for the attribute %s (expected time unit: '%s')"

@@ -102,7 +102,10 @@ class FirstStepsTest {
             for (int i = 0; i < blocks.size(); i++) {
                 Block block = blocks.get(i);
                 boolean shows = i + 1 < blocks.size() && !blocks.get(i + 1).isTyped();
-                List<String> shown = shows ? blocks.get(i + 1).lines() : List.of();
+                var shown = new ArrayList<String>(shows ? blocks.get(i + 1).lines() : List.of());
+                if (shows && i + 2 < blocks.size() && !blocks.get(i + 2).isTyped()) {
+                    shown.addAll(blocks.get(i + 2).lines()); // A dialog goes on there.
+                }
                 if (block.isTyped()) {
                     for (String line : block.lines()) {
                         boolean last = line.equals(block.lines().getLast());
@@ -142,17 +145,18 @@ class FirstStepsTest {
         }
     }
 
-    /** The page shows each question with its answer behind the last colon. */
+    /** The page shows each question with its answer behind the last colon, and tables. */
     private void answerQuestions(String line, List<String> shown, Node node) {
         var answers = new StringBuilder();
-        var questions = new StringBuilder();
-        for (String each : shown) {
+        var questions = new ArrayList<String>();
+        for (String each : shown.stream().filter(each -> each.contains(": ")).toList()) {
             int colon = each.lastIndexOf(": ") + 2;
             answers.append(replaced(each.substring(colon))).append('\n');
-            questions.append(each, 0, colon);
+            questions.add(each.substring(0, colon));
         }
         Outcome done = run(node, "printf '" + answers + "' | " + line).orThrow();
-        assertThat(done.out()).startsWith(questions.toString());
+        assertThat(done.out()).startsWith(questions.getFirst()).containsSubsequence(questions);
+        assertThat(done.out().split(Pattern.quote(questions.getLast()), -1)).hasSize(2);
     }
 
     private static Outcome run(Node node, String line) {

@@ -2,6 +2,7 @@ package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -17,6 +18,7 @@ import safekit.lab.product.Servers;
 @Tag("lab")
 class InitTest {
     private static final String DIRECTORY = "data";
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private static Outcome init(Node node, String... more) {
         var words = new ArrayList<>(List.of("init", "-m", "app", "--yes"));
@@ -32,6 +34,72 @@ class InitTest {
         for (Node node : servers.nodes()) {
             assertThat(node.safekit("module", "list").out()).isEmpty();
         }
+    }
+
+    /** Runs commands as a person would paste them into a shell. */
+    private static Outcome paste(Node node, String lines) {
+        String function = "safekit() { " + node.safe() + "/safekit \"$@\"; }; set -e\n";
+        return node.host().exec(PATIENCE, "sh", "-c", function + lines);
+    }
+
+    private static Outcome dialog(Node node, String command, String... answers) {
+        return paste(node, command + " <<'END'\n" + String.join("\n", answers) + "\nEND");
+    }
+
+    private static String commands(String output) {
+        return String.join(
+                "\n", output.lines().filter(each -> each.startsWith("    safekit ")).toList());
+    }
+
+    @Test
+    void sloppy_answers_are_corrected_at_once_and_the_commands_follow_the_data() {
+        try (Servers servers = Servers.installed(2, "app", (_, _) -> {}, "default")) {
+            Node node1 = servers.nodes().getFirst();
+            Node node2 = servers.nodes().getLast();
+            servers.nodes()
+                    .forEach(node -> Services.install(node, "127.0.0.1", List.of(80), List.of()));
+            node1.sh("mkdir data more").orThrow();
+            node2.sh("mkdir data; echo real > data/table; touch -d @86400 data/table").orThrow();
+
+            Outcome declined = declinedDialog(servers, node1, node2);
+            assertThat(declined.exit()).isEqualTo(1);
+            assertThat(declined.err())
+                    .containsSubsequence(
+                            "is this server",
+                            "does not answer",
+                            "does not wait for this code",
+                            "is the broadcast address",
+                            "/ overlaps with",
+                            "systemd has no service 'nothing'",
+                            "answer yes or no",
+                            "Nothing was changed");
+            assertThat(node1.sh("ls var/cluster").out()).isEmpty();
+
+            // The input ends before the last question, as that of an older script does.
+            String made = dialog(node1, commands(declined.err()), "Y").orThrow().out();
+            assertThat(made)
+                    .containsPattern("node1 +0 +0 +-\nnode2 +1 +5 +1970-01-02 00:00:00 UTC");
+            assertThat(node2.sh("cat safekit/modules/app/conf/userconfig.xml").out())
+                    .contains("value=\"" + servers.virtualAddress() + "\"", "/more\"/>");
+            paste(node1, commands(made)).orThrow();
+            node1.becomes("SECOND Ready");
+            assertThat(node1.sh("cat data/table").out()).isEqualTo("real\n");
+        }
+    }
+
+    /** Gives wrong answers and corrects them, goes back once, and finally says no. */
+    private static Outcome declinedDialog(Servers servers, Node node1, Node node2) {
+        var lan = servers.lab().lans().getFirst();
+        String[] join =
+                commands(node2.safekit("cluster", "invite").orThrow().out())
+                        .strip()
+                        .split("\\s+", -1);
+        var answers = new ArrayList<>(List.of(node1.host().address(lan), lan.address(77)));
+        answers.addAll(List.of(node2.host().address(lan), "ABCD", join[4], "typo", "<", "app"));
+        answers.addAll(List.of(lan.address(255), servers.virtualAddress() + "/24", "/"));
+        answers.add("%1$s/data/ %1$s/more".formatted(node1.host().disk()));
+        answers.addAll(List.of("service1 nothing", "service1", "maybe", "No"));
+        return dialog(node1, "safekit init", answers.toArray(String[]::new));
     }
 
     @Test
@@ -62,7 +130,11 @@ class InitTest {
             refused(servers, init(node1, right), "node2: ");
 
             Services.install(node2, "127.0.0.1", List.of(80), List.of());
-            init(node1, right).orThrow();
+            String[] third = {"--ip", free, "--services", "service1", "--source", "node3"};
+            refused(servers, init(node1, third), "the source is node1 or node2, not 'node3'");
+            String[] second = {"--ip", free, "--services", "service1", "--source", "node2"};
+            assertThat(init(node1, second).orThrow().out())
+                    .contains("    safekit -H node2 prim -m app\n    safekit second -m app\n");
             String file = "safekit/modules/app/conf/userconfig.xml";
             String made = node1.sh("cat " + file).out();
             assertThat(made).contains("<!-- ", "value=\"" + free + "\"", "value=\"service1\"");

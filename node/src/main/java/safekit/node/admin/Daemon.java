@@ -236,7 +236,7 @@ final class Daemon implements AutoCloseable {
         new ProcessVerbs(home).register(commands);
         new FarmVerbs(modules, supervisor).register(commands);
         new AddressVerbs(modules, supervisor).register(commands);
-        new InitVerbs(modules).register(commands);
+        new InitVerbs(home, modules).register(commands);
         new ClusterVerbs(home, cluster, modules, supervisor, nodes).register(commands);
         var quarantines = new QuarantineVerbs(home, modules, supervisor);
         quarantines.register(commands);

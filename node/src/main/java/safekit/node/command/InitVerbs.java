@@ -7,10 +7,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import safekit.core.config.IpAddress;
+import safekit.core.config.module.OtherModule;
 import safekit.core.config.module.address.LocalAddress;
+import safekit.core.message.CommandText;
 import safekit.linux.net.AddressProbe;
 import safekit.node.cluster.OwnNode;
+import safekit.node.disk.FileCounter;
+import safekit.node.home.Home;
+import safekit.node.install.FreedDirectories;
+import safekit.node.install.ModuleContexts;
 import safekit.node.install.Modules;
+import safekit.node.install.NewDirectory;
 import safekit.node.local.Answer;
 import safekit.node.local.CommandFailed;
 
@@ -20,15 +27,20 @@ import safekit.node.local.CommandFailed;
  */
 public final class InitVerbs {
     private static final Duration PROBE = Duration.ofSeconds(1);
+    private static final Duration SYSTEMCTL_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(10);
 
+    private final Home home;
     private final Modules modules;
 
-    public InitVerbs(Modules modules) {
+    public InitVerbs(Home home, Modules modules) {
+        this.home = home;
         this.modules = modules;
     }
 
     public void register(Commands commands) {
         commands.look("init check", this::check);
+        commands.look("init data", this::data);
         commands.modify("init directory", this::directory);
     }
 
@@ -60,7 +72,7 @@ public final class InitVerbs {
     }
 
     /** Fails unless the address is free and lies in a network of this machine. */
-    private static void checkAddress(String text) throws IOException, CommandFailed {
+    private void checkAddress(String text) throws IOException, CommandFailed {
         IpAddress address = IpAddress.parse(text);
         if (address == null) {
             throw new CommandFailed("'%s' is no IP address".formatted(text));
@@ -77,6 +89,7 @@ public final class InitVerbs {
                                         new CommandFailed(
                                                 "%s is in no network of this node, which has %s"
                                                         .formatted(text, networks(own))));
+        refuseReserved(address, near.prefixLength());
         boolean mine = own.stream().anyMatch(each -> each.address().equals(address));
         var target = new AddressProbe.Target(near.interfaceName(), InetAddress.getByName(text));
         AddressProbe.Answer found = AddressProbe.ask(List.of(target), List.of(), PROBE);
@@ -84,6 +97,29 @@ public final class InitVerbs {
             throw new CommandFailed(
                     "%s is not free: %s has it"
                             .formatted(text, mine ? "this node" : "another machine"));
+        }
+    }
+
+    /** Refuses addresses that no machine answers for, and that are not free all the same. */
+    private void refuseReserved(IpAddress address, int prefix) throws IOException, CommandFailed {
+        boolean pointToPoint = prefix >= address.bits() - 1;
+        boolean network = address.equals(address.network(prefix));
+        if (!pointToPoint && (network || address.isBroadcast(prefix))) {
+            throw new CommandFailed(
+                    "%s is the %s address of %s/%d: choose an unused host address"
+                            .formatted(
+                                    address,
+                                    network ? "network" : "broadcast",
+                                    address.network(prefix),
+                                    prefix));
+        }
+        for (OtherModule other : ModuleContexts.others(modules, "")) {
+            if (other.virtualAddresses().stream()
+                    .anyMatch(each -> address.equals(each.literal()))) {
+                throw new CommandFailed(
+                        "%s is not free: it is the virtual IP address of the module %s"
+                                .formatted(address, other.name()));
+            }
         }
     }
 
@@ -104,15 +140,17 @@ public final class InitVerbs {
     /**
      * @param makes whether the directory may be missing, because {@code init} makes it
      */
-    private static void checkDirectory(String text, boolean makes) throws CommandFailed {
+    private void checkDirectory(String text, boolean makes) throws IOException, CommandFailed {
         Path directory = Path.of(text);
         if (!directory.isAbsolute()) {
             throw new CommandFailed("'%s' is no path that begins with /".formatted(text));
         }
         if (!Files.isDirectory(directory) && !(makes && Files.notExists(directory))) {
             throw new CommandFailed(
-                    "there is no directory %1$s: mkdir -p %1$s".formatted(directory));
+                    "there is no directory %s: mkdir -p %s"
+                            .formatted(directory, CommandText.shellWord(text)));
         }
+        NewDirectory.check(home, modules, directory);
     }
 
     private static void checkService(String service) throws IOException, CommandFailed {
@@ -122,7 +160,13 @@ public final class InitVerbs {
                         .redirectError(ProcessBuilder.Redirect.DISCARD)
                         .start();
         try {
-            if (asked.waitFor() != 0) {
+            if (!asked.waitFor(SYSTEMCTL_TIMEOUT)) {
+                asked.destroyForcibly();
+                throw new CommandFailed(
+                        "systemctl cat %s did not answer within %d s"
+                                .formatted(service, SYSTEMCTL_TIMEOUT.toSeconds()));
+            }
+            if (asked.exitValue() != 0) {
                 throw new CommandFailed(
                         "systemd has no service '%s': systemctl list-unit-files --type=service"
                                         .formatted(service)
@@ -132,6 +176,13 @@ public final class InitVerbs {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         }
+    }
+
+    /** Prints what this node has in the replicated directories of a module. */
+    private void data(Invocation call, Answer answer) throws IOException, CommandFailed {
+        String module = modules.requiredActive(call.module()).name();
+        List<Path> directories = FreedDirectories.of(modules.active(module));
+        answer.line(FileCounter.count(directories, COUNT_TIMEOUT).print());
     }
 
     /** Makes the directory that is to be replicated, if this node does not have it. */

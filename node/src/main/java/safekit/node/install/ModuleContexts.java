@@ -28,7 +28,8 @@ public final class ModuleContexts {
                 home.var().toRealPath().toString());
     }
 
-    private static List<OtherModule> others(Modules modules, String name) throws IOException {
+    /** What the configured modules use, except the one with this name. */
+    public static List<OtherModule> others(Modules modules, String name) throws IOException {
         List<OtherModule> others = new ArrayList<>();
         for (String other : modules.configured()) {
             ModuleConfig config = modules.readable(other);

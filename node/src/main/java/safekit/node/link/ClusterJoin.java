@@ -18,7 +18,7 @@ import safekit.node.local.CommandFailed;
  * a first cluster of the two.
  */
 final class ClusterJoin {
-    private static final Duration TO_HEAR = Duration.ofSeconds(15);
+    private static final Duration TO_HEAR = Duration.ofSeconds(60);
     private static final long POLL_NANOS = 100_000_000;
 
     private final Home home;
@@ -71,8 +71,13 @@ final class ClusterJoin {
                 ModulesFor.node(name, home, now).forEach(answer::line);
             } else {
                 answer.error(
-                        "%s has the cluster, but is not heard: with a firewall, run on both nodes: %s add"
-                                .formatted(name, home.bin().resolve("firewallcfg")));
+                        ("%s has the cluster, but no heartbeat has come from it within %d s. On a busy"
+                                        + " machine it may still come: check with safekit status. If a"
+                                        + " firewall blocks it, run on both nodes: %s add")
+                                .formatted(
+                                        name,
+                                        TO_HEAR.toSeconds(),
+                                        home.bin().resolve("firewallcfg")));
             }
         }
     }

@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.cluster.Lan;
 import safekit.core.config.module.FilledTemplate;
+import safekit.core.init.TypedAnswers;
 import safekit.core.local.LocalMessage.Output;
 import safekit.core.local.LocalMessage.Request;
 import safekit.node.cluster.Cluster;
@@ -28,11 +28,12 @@ import safekit.node.local.CommandFailed;
  */
 final class FirstModule {
     /**
-     * The exit code by which {@code init} asks a question; its output is then the question's key,
-     * its text and the usual answer.
+     * The exit code by which {@code init} asks a question. Its output is then one line each for the
+     * question's key, its text and the default answer, followed by lines to show before it.
      */
-    private static final int ASKS = 4;
+    static final int ASKS = 4;
 
+    private static final String CONFIRMATION = "yes";
     private static final String USUAL_TEMPLATE = "mirror.safe";
 
     private final Home home;
@@ -62,45 +63,81 @@ final class FirstModule {
     /**
      * Does one step of {@code init}. With the option {@code check}, it checks the answer to the
      * question {@code asked} and asks the next one. Without it, all questions must be answered, and
-     * it makes the module.
+     * it makes the module. A dialog says so with the option {@code dialog}, and then goes on with
+     * {@code made} for the question that needs the module.
      */
     int run(Request command, Answer answer) throws IOException, CommandFailed {
         Map<String, String> given = ClusterJoin.options(command);
         String xml = installation.template(given.getOrDefault("file", USUAL_TEMPLATE));
-        List<Question> questions = questions(xml, given);
+        var answers = new InitAnswers(home, clusters, here, answer.peer(), given, isMirror(xml));
+        if (given.containsKey("made")) {
+            return answers.mirror() ? new SourceQuestion(answers, answer).ask() : 0;
+        }
+        List<Question> questions = questions(xml, answers);
         Question next =
                 questions.stream()
                         .filter(each -> !given.containsKey(each.key()))
                         .findFirst()
                         .orElse(null);
-        if (!given.containsKey("check")) {
-            if (next != null) {
-                throw new CommandFailed(
-                        "init needs --%s: %s".formatted(next.key(), next.text().strip()));
-            }
-            return make(command, given, xml, answer);
+        if (given.containsKey("check")) {
+            return step(questions, next, answers, answer);
         }
-        String asked = given.getOrDefault("asked", "");
-        for (Question question : questions) {
-            if (question.key().equals(asked)) {
-                try {
-                    check(Map.of(asked, given.getOrDefault(asked, "")), given, xml, answer.peer());
-                } catch (CommandFailed wrong) {
-                    answer.error(wrong.sentence());
-                    next = question;
+        if (next != null) {
+            throw new CommandFailed("init needs --%s: %s".formatted(next.key(), next.text()));
+        }
+        return make(command, answers, xml, answer);
+    }
+
+    /** Checks the last answer, and asks the next question or the one that needs another answer. */
+    private static int step(
+            List<Question> questions, @Nullable Question next, InitAnswers answers, Answer answer)
+            throws CommandFailed {
+        String asked = answers.text("asked");
+        if (asked.equals(CONFIRMATION) && TypedAnswers.isNo(answers.text(asked))) {
+            answer.error("Nothing was changed.");
+            return 1;
+        }
+        @Nullable Question question = next;
+        try {
+            if (asked.equals(CONFIRMATION) && !TypedAnswers.isYes(answers.text(asked))) {
+                throw new InitAnswers.Wrong(asked, "answer yes or no");
+            }
+            // Options of the command line are checked before the confirmation.
+            boolean last = next != null && next.key().equals(CONFIRMATION);
+            List<String> typed = List.of(answers.text("typed").split(",", -1));
+            for (String key : keys(questions, answers)) {
+                if (key.equals(asked) || (last && !typed.contains(key))) {
+                    answers.check(key);
                 }
             }
+        } catch (InitAnswers.Wrong wrong) {
+            question =
+                    questions.stream()
+                            .filter(each -> each.key().equals(wrong.key()))
+                            .findFirst()
+                            .orElseThrow(() -> new CommandFailed(wrong.why()));
+            answer.error(wrong.why());
         }
-        if (next == null) {
+        if (question == null) {
             return 0;
         }
-        answer.line(next.key() + "\n" + next.text() + "\n" + next.usual());
+        answer.line(question.key() + "\n" + question.text() + "\n" + question.usual());
         return ASKS;
     }
 
-    private List<Question> questions(String xml, Map<String, String> given) throws CommandFailed {
+    /** The keys of the answers that can be checked on the nodes. */
+    private static List<String> keys(List<Question> questions, InitAnswers answers) {
+        var keys = new ArrayList<>(questions.stream().map(Question::key).toList());
+        keys.remove(CONFIRMATION);
+        if (answers.mirror() && answers.given().containsKey("source")) {
+            keys.add("source");
+        }
+        return keys;
+    }
+
+    private List<Question> questions(String xml, InitAnswers answers) throws CommandFailed {
         var questions = new ArrayList<Question>();
-        if (clusters.current() == null && !clusters.isEdited()) {
+        if (answers.needsCluster()) {
             questions.add(
                     new Question(
                             "node",
@@ -112,28 +149,23 @@ final class FirstModule {
         questions.add(new Question("module", "Name of the new module", "app"));
         boolean many =
                 clusters.current() != null && clusters.required().config().nodes().size() > 2;
-        if (many && isMirror(xml)) {
+        if (many && answers.mirror()) {
             questions.add(new Question("peer", "The other node of the mirror", ""));
         }
         if (FilledTemplate.has(xml, "VIRTUAL_IP")) {
-            questions.add(new Question("ip", "Address for the clients, which no machine has", ""));
+            questions.add(new Question("ip", "Virtual IP address (must be unused)", ""));
         }
         if (FilledTemplate.has(xml, "DIRECTORY")) {
-            questions.add(
-                    new Question("directory", "Directory of the data, which is replicated", ""));
+            questions.add(new Question("directory", "Directories to replicate", ""));
         }
         if (FilledTemplate.has(xml, "SERVICES")) {
-            questions.add(
-                    new Question(
-                            "services",
-                            "Services of the application in systemd, separated by commas",
-                            ""));
+            questions.add(new Question("services", "systemd services of the application", ""));
         }
         questions.add(
                 new Question(
-                        "yes",
+                        CONFIRMATION,
                         "Make the module %s on its nodes? It is not started yet"
-                                .formatted(given.getOrDefault("module", "")),
+                                .formatted(answers.text("module")),
                         "yes"));
         return questions;
     }
@@ -142,63 +174,18 @@ final class FirstModule {
         return xml.contains("mode=\"mirror\"");
     }
 
-    /**
-     * Fails when one of these answers does not fit on this node, or on another node of the module.
-     */
-    private void check(
-            Map<String, String> answers, Map<String, String> given, String xml, String user)
-            throws IOException, CommandFailed {
-        if (answers.containsKey("code")) {
-            NewNode.with(given.getOrDefault("node", ""), answers.getOrDefault("code", "")).close();
-        }
-        if (answers.containsKey("yes") && !List.of("yes", "on").contains(answers.get("yes"))) {
-            throw new CommandFailed("nothing is changed; Ctrl-C ends this");
-        }
-        Cluster now = clusters.current();
-        if (answers.containsKey("peer") && now != null) {
-            List<String> _ = SeveralNodes.named(answers.getOrDefault("peer", ""), now.config());
-        }
-        try (NodeSession session = NodeSession.here(here, user)) {
-            ask(session, checking(answers), "");
-        }
-        if (now != null) {
-            var sessions = new NodeSession.Opener(home, now, here, user);
-            var elsewhere = new LinkedHashMap<>(answers);
-            elsewhere.put("makes", "on");
-            for (String node : nodes(now, xml, given)) {
-                if (!sessions.isHere(node)) {
-                    try (NodeSession session = sessions.open(node)) {
-                        ask(session, checking(elsewhere), node);
-                    }
-                }
+    private void checkAll(String xml, InitAnswers answers) throws CommandFailed {
+        try {
+            for (String key : keys(questions(xml, answers), answers)) {
+                answers.check(key);
             }
+        } catch (InitAnswers.Wrong wrong) {
+            throw new CommandFailed(wrong.why());
         }
-    }
-
-    /** The nodes of the new module. */
-    private static List<String> nodes(Cluster cluster, String xml, Map<String, String> given)
-            throws CommandFailed {
-        List<String> all = cluster.config().nodes();
-        if (!isMirror(xml) || all.size() <= 2) {
-            return all;
-        }
-        List<String> peer =
-                given.containsKey("peer")
-                        ? SeveralNodes.named(given.getOrDefault("peer", ""), cluster.config())
-                        : List.of();
-        return all.stream()
-                .filter(node -> node.equals(cluster.ownNode()) || peer.contains(node))
-                .toList();
-    }
-
-    private static Request checking(Map<String, String> answers) {
-        var words = new ArrayList<>(List.of("init check"));
-        answers.forEach((name, value) -> words.add(name + "=" + value));
-        return Request.of("root", words.toArray(String[]::new));
     }
 
     /** Runs a command that says nothing, unless it fails: then its last words are the reason. */
-    private static void ask(NodeSession session, Request request, String node)
+    static void ask(NodeSession session, Request request, String node)
             throws IOException, CommandFailed {
         var said = new StringBuilder();
         int code = session.ask(request, output -> said.append(text(output)));
@@ -212,30 +199,30 @@ final class FirstModule {
         return output.stream() == 2 ? output.text() : "";
     }
 
-    private int make(Request command, Map<String, String> given, String xml, Answer answer)
+    private int make(Request command, InitAnswers answers, String xml, Answer answer)
             throws IOException, CommandFailed {
         String user = answer.peer();
-        if (clusters.current() == null && !clusters.isEdited()) {
+        Map<String, String> given = answers.given();
+        if (answers.needsCluster()) {
             var join = new LinkedHashMap<String, String>();
-            join.put("address", given.getOrDefault("node", ""));
-            join.put("code", given.getOrDefault("code", ""));
+            join.put("address", answers.address("node").toString());
+            join.put("code", answers.text("code"));
             new ClusterJoin(home, null, clusters, here, user)
                     .run(with(command, "cluster join", join), answer, progress);
         }
         Cluster now = clusters.required();
-        var answers = new LinkedHashMap<>(given);
-        answers.keySet().retainAll(List.of("module", "peer", "ip", "directory", "services"));
-        check(answers, given, xml, user);
-        List<String> nodes = nodes(now, xml, given);
-        String module = given.getOrDefault("module", "");
+        checkAll(xml, answers);
+        List<String> nodes = answers.nodes(now);
+        String module = answers.text("module");
         var sessions = new NodeSession.Opener(home, now, here, user);
         try (NodeSession own = NodeSession.here(here, user)) {
             var install = new LinkedHashMap<>(Map.of("module", module));
             install.put("file", given.getOrDefault("file", USUAL_TEMPLATE));
             ask(own, with(command, "module install", install), "");
             try {
-                DurableFile.write(home.module(module).userconfig(), filled(xml, given, now, nodes));
-                makeDirectories(command, nodes, sessions, given);
+                DurableFile.write(
+                        home.module(module).userconfig(), filled(xml, answers, now, nodes));
+                makeDirectories(command, nodes, sessions, answers.directories());
                 int _ =
                         new ModuleDelivery(sessions, contents, _ -> false)
                                 .run(nodes, with(command, "-E", Map.of("module", module)), answer);
@@ -247,7 +234,7 @@ final class FirstModule {
                 return 1;
             }
         }
-        tellNext(module, nodes, now.ownNode(), isMirror(xml), answer);
+        tellNext(module, nodes, answers, answer);
         return 0;
     }
 
@@ -264,31 +251,29 @@ final class FirstModule {
             Request command,
             List<String> nodes,
             NodeSession.Opener sessions,
-            Map<String, String> given)
+            List<String> directories)
             throws IOException, CommandFailed {
-        String directory = given.getOrDefault("directory", "");
         for (String node : nodes) {
-            if (!directory.isEmpty() && !sessions.isHere(node)) {
+            if (!sessions.isHere(node)) {
                 try (NodeSession session = sessions.open(node)) {
-                    ask(
-                            session,
-                            with(command, "init directory", Map.of("directory", directory)),
-                            node);
+                    for (String directory : directories) {
+                        Map<String, String> option = Map.of("directory", directory);
+                        ask(session, with(command, "init directory", option), node);
+                    }
                 }
             }
         }
     }
 
     /** The configuration with the answers, and for a mirror the lans that join its nodes. */
-    private static String filled(
-            String xml, Map<String, String> given, Cluster now, List<String> nodes) {
-        String text = xml;
-        for (String[] each :
-                new String[][] {
-                    {"VIRTUAL_IP", "ip"}, {"DIRECTORY", "directory"}, {"SERVICES", "services"}
-                }) {
-            String value = given.get(each[1]);
-            text = value == null ? text : FilledTemplate.with(text, each[0], value);
+    private static String filled(String xml, InitAnswers answers, Cluster now, List<String> nodes)
+            throws CommandFailed {
+        String text = FilledTemplate.with(xml, "SERVICES", answers.services());
+        if (FilledTemplate.has(xml, "VIRTUAL_IP")) {
+            text = FilledTemplate.with(text, "VIRTUAL_IP", answers.address("ip").toString());
+        }
+        if (FilledTemplate.has(xml, "DIRECTORY")) {
+            text = FilledTemplate.withDirectories(text, answers.directories());
         }
         List<String> lans =
                 now.config().lans().stream()
@@ -304,21 +289,17 @@ final class FirstModule {
         return node != null && lan.node(node) != null;
     }
 
-    private void tellNext(
-            String module, List<String> nodes, String own, boolean mirror, Answer answer) {
+    private void tellNext(String module, List<String> nodes, InitAnswers answers, Answer answer)
+            throws CommandFailed {
         String all = String.join(",", nodes);
         answer.line(
                 "To change it: edit %s, then run safekit -H %s -E %s"
                         .formatted(home.module(module).userconfig(), all, module));
-        if (mirror) {
-            answer.line("Start it here, where the data is, then on the other node:");
-            answer.line("    safekit prim -m " + module);
-            Stream<String> others = nodes.stream().filter(node -> !node.equals(own));
-            others.forEach(
-                    node -> answer.line("    safekit -H %s second -m %s".formatted(node, module)));
-        } else {
+        if (!answers.mirror()) {
             answer.line("Start it:");
             answer.line("    safekit -H \"%s\" start -m %s".formatted(all, module));
+        } else if (!answers.given().containsKey("dialog")) {
+            new SourceQuestion(answers, answer).conclude();
         }
     }
 }

@@ -30,7 +30,10 @@ final class Invitation implements Answer.Handler {
     /** The command that asks a node without a cluster for its name and addresses. */
     static final String WHO = "cluster who";
 
-    private static final Set<String> ALLOWED = Set.of("cluster take");
+    /** The reply to any command that a node without a cluster does not accept. */
+    static final String NOT_ALLOWED = "this node belongs to no cluster yet and does not do that";
+
+    private static final Set<String> ALLOWED = Set.of("cluster take", "init check");
 
     /** Letters and digits that nobody takes for each other. */
     private static final String SIGNS = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
@@ -113,7 +116,7 @@ final class Invitation implements Answer.Handler {
             return 0;
         }
         if (!ALLOWED.contains(verb)) {
-            answer.error("this node belongs to no cluster yet and does not do that");
+            answer.error(NOT_ALLOWED);
             return 1;
         }
         return here.answer(request, answer);

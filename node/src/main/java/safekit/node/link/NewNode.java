@@ -57,9 +57,7 @@ final class NewNode implements AutoCloseable {
                                     .formatted(address)
                             : address + ": " + refused.refusal().sentence());
         } catch (IOException e) {
-            throw new CommandFailed(
-                    "%s, TCP port %d does not answer (%s): run there safekit cluster invite"
-                            .formatted(address, Invitation.PORT, e.getMessage()));
+            throw doesNotAnswer(address, e);
         }
         var said = new StringBuilder();
         int exit =
@@ -70,6 +68,12 @@ final class NewNode implements AutoCloseable {
             throw new CommandFailed(address + ": " + said.toString().strip());
         }
         return new NewNode(connection, address, said.toString().lines().toList());
+    }
+
+    static CommandFailed doesNotAnswer(String address, IOException cause) {
+        return new CommandFailed(
+                "%s, TCP port %d does not answer (%s): run there safekit cluster invite"
+                        .formatted(address, Invitation.PORT, cause.getMessage()));
     }
 
     /** Gives commands to the node. */

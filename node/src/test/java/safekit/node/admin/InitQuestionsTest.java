@@ -3,6 +3,7 @@ package safekit.node.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,7 +42,9 @@ class InitQuestionsTest {
     @Test
     void without_a_cluster_it_asks_for_the_other_server_first() throws IOException {
         asks("node", "init", "check=on");
-        asks("code", "init", "check=on", "node=127.0.0.2", "asked=node");
+        asks("code", "init", "check=on", "node=127.0.0.2");
+        asks("node", "init", "check=on", "node=127.0.0.1", "asked=node");
+        asks("node", "init", "check=on", "node=10.0.0", "asked=node");
         refused("init needs --node: ", "init", "yes=on");
         refused("there is no file nothing.safe", "init", "check=on", "file=nothing.safe");
     }
@@ -54,6 +57,10 @@ class InitQuestionsTest {
         refused("is in no network of this node", "init check", "ip=203.0.113.9");
         refused("mkdir -p /does/not", "init check", "directory=/does/not/exist");
         refused("is no path", "init check", "directory=data");
-        TestNode.ok(node.run("init check", "directory=" + directory, "module=new"));
+        refused("overlaps with SafeKit's own", "init check", "directory=/");
+        Path data = Files.createDirectory(directory.resolve("data"));
+        Path link = Files.createSymbolicLink(directory.resolve("link"), data);
+        refused("give " + data + " instead", "init check", "directory=" + link);
+        TestNode.ok(node.run("init check", "directory=" + data, "module=new"));
     }
 }

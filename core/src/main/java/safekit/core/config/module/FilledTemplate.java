@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
  */
 public final class FilledTemplate {
     private static final Pattern HEART = Pattern.compile("(?s)( *)<heart>.*?</heart>");
+    private static final Pattern RFS_END = Pattern.compile("( *)</rfs>");
 
     private FilledTemplate() {}
 
@@ -24,10 +25,31 @@ public final class FilledTemplate {
 
     /** Gives the macro this value. */
     public static String with(String xml, String macro, String value) {
-        String escaped = value.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
         return value(macro)
                 .matcher(xml)
-                .replaceFirst(found -> Matcher.quoteReplacement(found.group(1) + escaped));
+                .replaceFirst(found -> Matcher.quoteReplacement(found.group(1) + escaped(value)));
+    }
+
+    private static String escaped(String value) {
+        return value.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
+    }
+
+    /**
+     * Replicates these directories. The first becomes the macro DIRECTORY, which the template's
+     * scripts may use; each further one gets its own {@code <replicated>}.
+     */
+    public static String withDirectories(String xml, List<String> directories) {
+        String text = with(xml, "DIRECTORY", directories.getFirst());
+        for (String directory : directories.subList(1, directories.size())) {
+            String element = "  <replicated dir=\"" + escaped(directory) + "\"/>\n";
+            text =
+                    RFS_END.matcher(text)
+                            .replaceFirst(
+                                    end ->
+                                            Matcher.quoteReplacement(
+                                                    end.group(1) + element + end.group()));
+        }
+        return text;
     }
 
     /** Sends the heartbeats of a mirror through each of these lans, the data through the last. */

@@ -1,0 +1,66 @@
+package safekit.core.init;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import safekit.core.config.HostAddress;
+
+/** Reads the answers to {@code safekit init} in the forms in which people type them. */
+public final class TypedAnswers {
+    /** The last one is the value of the option {@code --yes}. */
+    private static final Set<String> YES = Set.of("y", "yes", "on");
+
+    private static final Set<String> NO = Set.of("n", "no");
+
+    private TypedAnswers() {}
+
+    public static boolean isYes(String answer) {
+        return YES.contains(answer.strip().toLowerCase(Locale.ROOT));
+    }
+
+    public static boolean isNo(String answer) {
+        return NO.contains(answer.strip().toLowerCase(Locale.ROOT));
+    }
+
+    /** An IP address, with or without a prefix length, or a host name; null for anything else. */
+    public static @Nullable HostAddress address(String answer) {
+        String[] parts = unquoted(answer).split("/", 2);
+        HostAddress address = HostAddress.parse(parts[0]);
+        if (address == null || parts.length == 1) {
+            return address;
+        }
+        var literal = address.literal();
+        boolean prefix =
+                literal != null
+                        && parts[1].matches("[0-9]{1,3}")
+                        && Integer.parseInt(parts[1]) <= literal.bits();
+        return prefix ? address : null;
+    }
+
+    /** Service names, separated by commas, semicolons or spaces. */
+    public static List<String> services(String answer) {
+        return Arrays.stream(answer.split("[,;\\s]+", -1))
+                .map(each -> each.replaceAll("^[\"']|[\"']$", ""))
+                .filter(each -> !each.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * Directories without redundant slashes. A comma or space separates two of them only before a
+     * slash, so a name may contain both.
+     */
+    public static List<String> directories(String answer) {
+        return Arrays.stream(answer.strip().split("[,\\s]+(?=[\"']?/)", -1))
+                .map(each -> unquoted(each).replaceAll("/+", "/").replaceFirst("(?<=.)/$", ""))
+                .filter(each -> !each.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    private static String unquoted(String text) {
+        return text.strip().replaceFirst("^([\"'])(.*)\\1$", "$2");
+    }
+}
