@@ -27,13 +27,15 @@ public final class Judgement {
      * @param conditions the module's condition on each node
      * @param silent the nodes of which nothing is known
      * @param mute the nodes of an older version, which tell no condition
+     * @param lacking the nodes that are heard and do not have the module
      */
     record Seen(
             String module,
             Mode mode,
             Map<String, Condition> conditions,
             List<String> silent,
-            List<String> mute) {
+            List<String> mute,
+            List<String> lacking) {
 
         boolean isComplete() {
             return silent.isEmpty() && mute.isEmpty();
@@ -76,19 +78,35 @@ public final class Judgement {
         return new StatusReport(self, members, judgement.lines, sorted);
     }
 
-    /** The report of a node that has no cluster yet. */
-    public static StatusReport withoutCluster(String example, String file) {
+    /**
+     * The report of a node that has no cluster yet.
+     *
+     * @param edited whether somebody has written a cluster.xml that is not applied
+     */
+    public static StatusReport withoutCluster(boolean edited) {
+        String invite = "safekit cluster invite";
+        List<Matter.Step> steps =
+                edited
+                        ? List.of(new Matter.Step("", "safekit cluster config"))
+                        : List.of(
+                                new Matter.Step(
+                                        "For a new cluster, on the other server", "", invite),
+                                new Matter.Step("Then here", "", "safekit init"),
+                                new Matter.Step(
+                                        "To join an existing cluster or replace one of its nodes, here",
+                                        "",
+                                        invite));
+        String cause =
+                edited
+                        ? "It has a cluster.xml that is not applied."
+                        : "safekit init asks a few questions and sets up a cluster and its first module.";
         var configure =
                 new Matter(
                         Matter.Level.ATTENTION,
                         "",
                         "No cluster is configured on this node",
-                        "Write the nodes and their addresses into the second file, then apply it."
-                                + " Has another node a cluster? Then apply a copy of its"
-                                + " cluster.zip here.",
-                        List.of(
-                                new Matter.Step("", "cp -n %s %s".formatted(example, file)),
-                                new Matter.Step("", "safekit cluster config")));
+                        cause,
+                        steps);
         return new StatusReport("", List.of(), List.of(), List.of(configure));
     }
 
@@ -119,11 +137,9 @@ public final class Judgement {
                             Matter.Level.ATTENTION,
                             "",
                             "No module is configured",
-                            "A module is what SafeKit runs: install one from a template, edit its"
-                                    + " userconfig.xml and apply it.",
-                            List.of(
-                                    new Matter.Step("", "safekit module install -m mirror"),
-                                    new Matter.Step("", "safekit config -m mirror"))));
+                            "A module is an application that SafeKit runs. This command asks a few"
+                                    + " questions and creates one on its nodes.",
+                            List.of(new Matter.Step("", "safekit init"))));
         }
         all.forEach(
                 (module, mode) -> {
@@ -187,7 +203,13 @@ public final class Judgement {
                 }
             }
         }
-        return new Seen(module, mode, conditions, silent, mute);
+        var lacking = new ArrayList<>(members.stream().map(Member::node).toList());
+        lacking.removeIf(
+                node ->
+                        conditions.containsKey(node)
+                                || silent.contains(node)
+                                || mute.contains(node));
+        return new Seen(module, mode, conditions, silent, mute, lacking);
     }
 
     /** Judges a farm or a light module. It is the same on each node and has no data. */

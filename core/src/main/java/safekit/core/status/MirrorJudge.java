@@ -133,12 +133,23 @@ final class MirrorJudge {
                             + " date by itself.",
                     seen.step(server, "state -v"));
         }
-        return seen.matter(
+        var steps = new ArrayList<Step>();
+        for (String other : seen.lacking()) {
+            String when = seen.lacking().size() > 1 ? "If its other node is " + other : "";
+            steps.add(
+                    new Step(
+                            when,
+                            server,
+                            "safekit -H %s,%s -E %s".formatted(server, other, seen.module())));
+            steps.add(seen.step(other, "second"));
+        }
+        return new Matter(
                 Level.ATTENTION,
+                seen.module(),
                 "it is configured on %s only".formatted(server),
-                "A mirror needs two nodes: install the same module on the other one, then configure"
-                        + " and start it there.",
-                seen.step(server, "confinfo"));
+                "A mirror needs two nodes. Install the application on the other one and create the"
+                        + " replicated directories there, then copy the module to it and start it.",
+                steps);
     }
 
     private String copying(String server) {

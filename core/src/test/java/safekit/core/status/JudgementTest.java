@@ -215,10 +215,24 @@ class JudgementTest {
 
     @Test
     void nothing_is_configured_yet() {
-        assertThat(Judgement.withoutCluster("/a.xml", "/b.xml").exitCode()).isEqualTo(1);
+        assertThat(Judgement.withoutCluster(false).exitCode()).isEqualTo(1);
+        assertThat(Judgement.withoutCluster(false).text()).contains("    safekit init");
+        assertThat(Judgement.withoutCluster(true).text()).contains("    safekit cluster config");
         StatusReport report =
                 Judgement.of("node1", List.of(new Member("node1", "", List.of())), List.of());
         assertThat(only(report).what()).isEqualTo("No module is configured");
+        assertThat(report.text()).contains("    safekit init");
+    }
+
+    @Test
+    void a_replaced_node_gets_the_module_from_the_primary() {
+        var db = new Member.ConfiguredModule("db", Mode.MIRROR, ALONE);
+        var members =
+                List.of(new Member("node1", "", List.of(db)), new Member("node2", "", List.of()));
+        assertThat(Judgement.of("node2", members, List.of()).text())
+                .endsWith(
+                        "    on node1:  safekit -H node1,node2 -E db",
+                        "    here:  safekit second -m db");
     }
 
     @Test

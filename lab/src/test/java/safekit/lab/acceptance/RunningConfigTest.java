@@ -184,10 +184,14 @@ class RunningConfigTest extends OnTwoNodes {
         pair.nodes().forEach(node -> node.sh(slower).orThrow());
         assertThat(node1.attempt("config").err())
                 .contains("pulse or timeout of the heartbeats change, which can be while");
-        node2.stop().becomes("STOP NotReady");
-        node1.becomes("ALONE Ready");
-        pair.nodes().forEach(node -> node.order("config"));
-        node2.start().becomes("SECOND Ready");
+        String refused = node2.safekit("-H", "*", "-E", "notes").err();
+        String advice =
+                refused.substring(refused.indexOf("safekit -H")).lines().findFirst().orElseThrow();
+        assertThat(advice).startsWith("safekit -H node2 stop ");
+        for (String command : advice.split(" && ", -1)) {
+            node2.safekit(command.substring("safekit ".length()).split(" ", -1)).orThrow();
+        }
+        node2.becomes("SECOND Ready");
         node1.neverLogged(STOP_PRIM);
         pair.bothStopped();
         pair.configure(MODULE);

@@ -102,7 +102,9 @@ public final class ClusterCommands {
             throw new CommandFailed(missing);
         }
         if (cluster == null) {
-            throw new CommandFailed("the cluster is not configured: run safekit cluster config");
+            throw new CommandFailed(
+                    "the cluster is not configured: run safekit "
+                            + (isEdited() ? "cluster config" : "init"));
         }
         return cluster;
     }

@@ -418,8 +418,16 @@ public final class InstallVerbs {
         ModuleHome module = modules.required(call.module());
         history.restore(module, call.required("date"), call.author());
         answer.line(
-                "%1$s has the files of %2$s again; to apply them: safekit config -m %3$s"
-                        .formatted(module.current(), call.text("date"), module.name()));
+                "%1$s has the files of %2$s again; to apply them: %3$s"
+                        .formatted(module.current(), call.text("date"), applyCommand(module)));
+    }
+
+    /** The command that applies a module's edited files on all nodes that have the module. */
+    private String applyCommand(ModuleHome module) throws IOException, CommandFailed {
+        List<String> all = cluster.current() == null ? List.of() : nodes.of(module);
+        return all.size() < 2
+                ? "safekit config -m " + module.name()
+                : "safekit -H %s -E %s".formatted(String.join(",", all), module.name());
     }
 
     private void confcheck(Invocation call, Answer answer) throws IOException, CommandFailed {

@@ -59,19 +59,14 @@ public final class StatusVerb {
 
     private int status(Invocation call, Answer answer) throws IOException, CommandFailed {
         Cluster applied = cluster.current();
-        StatusReport report = applied == null ? withoutCluster() : report(applied);
+        StatusReport report =
+                applied == null ? Judgement.withoutCluster(cluster.isEdited()) : report(applied);
         if (call.text("output").equals("json")) {
             answer.line(StatusJson.of(report));
         } else {
             report.text().forEach(answer::line);
         }
         return report.exitCode();
-    }
-
-    private StatusReport withoutCluster() {
-        return Judgement.withoutCluster(
-                home.safe().resolve("private/conf/cluster-example.xml").toString(),
-                home.cluster().resolve("cluster.xml").toString());
     }
 
     private StatusReport report(Cluster applied) throws IOException, CommandFailed {

@@ -192,10 +192,19 @@ final class MirrorLinks implements ClusterMove.Module {
         }
         return what.isEmpty()
                 ? ""
-                : what
-                        + ", which can be while the module is ALONE only: stop it on "
-                        + setup.peerName()
-                        + ", apply the configuration on both nodes, then start it there";
+                : what + ", which can be while the module is ALONE only. " + withoutSecondary();
+    }
+
+    /** How to apply a configuration while the secondary is stopped. Both nodes say the same. */
+    private String withoutSecondary() {
+        boolean primary = edge.state().serving();
+        return ("The application keeps running if you stop only the secondary:\n    safekit -H %2$s"
+                        + " stop -m %3$s && safekit -H %2$s waitstop -m %3$s && safekit -H %1$s,%2$s"
+                        + " -E %3$s && safekit -H %2$s start -m %3$s")
+                .formatted(
+                        primary ? setup.nodeName() : setup.peerName(),
+                        primary ? setup.peerName() : setup.nodeName(),
+                        setup.home().name());
     }
 
     /**

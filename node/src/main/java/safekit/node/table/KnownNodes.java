@@ -13,7 +13,9 @@ import safekit.core.farm.MemberTable;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterMembers;
 import safekit.node.home.Home;
+import safekit.node.home.ModuleHome;
 import safekit.node.local.CommandFailed;
+import safekit.node.setup.KeptPair;
 
 /**
  * Collects from this node and from all that are heard the table of their modules, and finds where
@@ -50,6 +52,24 @@ public final class KnownNodes {
         tables.addAll(members.others());
         tables.sort(Comparator.comparingInt(table -> order.indexOf(table.confinfo().node())));
         return tables;
+    }
+
+    /**
+     * The nodes of a module: the pair of a mirror, else those that report it and those that are
+     * unreachable and so may have it.
+     */
+    public List<String> of(ModuleHome module) throws IOException, CommandFailed {
+        List<String> pair = KeptPair.read(module).nodes();
+        if (!pair.isEmpty()) {
+            return pair;
+        }
+        var all = new ArrayList<>(cluster.required().config().nodes());
+        for (MemberTable table : tables()) {
+            if (table.modules().stream().noneMatch(each -> each.name().equals(module.name()))) {
+                all.remove(table.confinfo().node());
+            }
+        }
+        return all;
     }
 
     /**

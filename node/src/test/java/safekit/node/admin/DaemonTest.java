@@ -144,7 +144,7 @@ class DaemonTest {
                 .contains("safekit confhistory -m mirror shows those that there are");
 
         assertThat(node.run("confrestore", "module=mirror", "date=" + first[0]).out())
-                .endsWith("to apply them: safekit config -m mirror\n");
+                .endsWith("to apply them: safekit -H node1,node2 -E mirror\n");
         assertThat(Files.readString(mirror.userconfig())).isEqualTo(before);
         assertThat(node.run("confhistory", "module=mirror").out()).contains("root (not applied)\n");
         assertThat(Files.isExecutable(mirror.current().resolve("bin/start_prim"))).isTrue();
@@ -301,7 +301,9 @@ class DaemonTest {
         assertThat(node.home.cluster()).isEmptyDirectory();
         Result status = node.run("status");
         assertThat(status.code()).isEqualTo(1);
-        assertThat(status.out()).startsWith("No cluster is configured on this node.\n");
+        assertThat(status.out())
+                .startsWith("No cluster is configured on this node.\n")
+                .contains("    safekit init\n");
         Path example = TestNode.ROOT.resolve("packaging/tree/private/conf/cluster-example.xml");
         assertThat(node.run("cluster confcheck", "file=" + example.toAbsolutePath()))
                 .isEqualTo(new Result(0, "", ""));

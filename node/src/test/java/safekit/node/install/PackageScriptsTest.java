@@ -150,6 +150,13 @@ class PackageScriptsTest {
     }
 
     @Test
+    void a_fresh_node_is_told_to_run_init_and_one_with_a_cluster_is_not() throws Exception {
+        assertThat(run("postinst", "configure", "").said()).contains("\n    safekit init ");
+        write("var/cluster/cluster.xml", "<cluster/>");
+        assertThat(run("postinst", "configure", "").said()).doesNotContain("safekit init");
+    }
+
+    @Test
     void a_safeadmin_that_runs_without_systemd_goes_on_after_the_installation() throws Exception {
         assertThat(run("postinst", "configure", "").calls())
                 .endsWith("systemctl start safeadmin.service");
