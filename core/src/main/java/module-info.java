@@ -41,6 +41,7 @@ module safekit.core {
     exports safekit.core.script;
     exports safekit.core.status;
     exports safekit.core.upgrade;
+    exports safekit.core.volume;
     exports safekit.core.why;
     exports safekit.core.wire;
 }

@@ -42,6 +42,11 @@ public record DirectoryMark(long anchor, long previous) {
         return previous == NEVER_PAIRED;
     }
 
+    /** Whether the directory holds the data with this anchor. */
+    public boolean holds(long expected) {
+        return expected == anchor || expected == previous;
+    }
+
     /** Reads the mark of an open directory; empty when it has none. */
     public static Optional<DirectoryMark> of(int descriptor, Path path) throws IOException {
         long room = Scratch.mine().value();

@@ -232,7 +232,7 @@ public final class ReplicatedDirectories implements Closeable {
             if (mark.isEmpty()) {
                 return anchor == 0;
             }
-            if (anchor != mark.get().anchor() && anchor != mark.get().previous()) {
+            if (!mark.get().holds(anchor)) {
                 return false;
             }
         }

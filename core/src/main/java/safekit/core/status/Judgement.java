@@ -146,6 +146,7 @@ public final class Judgement {
                     Seen seen = seen(module, mode);
                     Verdict verdict =
                             mode == Mode.MIRROR ? new MirrorJudge(seen).judge() : farm(seen);
+                    verdict = MissingData.correct(verdict, members);
                     lines.add(corrected(verdict.line()));
                     matters.addAll(verdict.matters());
                 });

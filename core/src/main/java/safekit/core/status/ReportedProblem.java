@@ -27,7 +27,9 @@ public record ReportedProblem(Matter matter, Impact impact) {
         /** The application does not run on the reporting node, whatever the module's state is. */
         NOT_SERVING,
         /** The data is not being written on both nodes, whatever the module's state is. */
-        NOT_REPLICATED
+        NOT_REPLICATED,
+        /** The reporting node's data volume is missing, whatever it has stored about its data. */
+        DATA_MISSING
     }
 
     /** The matter with the name of the reporting node filled in. */

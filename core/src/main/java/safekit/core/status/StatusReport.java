@@ -78,7 +78,7 @@ public record StatusReport(
             }
             boolean named = matter.module().isEmpty() || matter.what().contains(matter.module());
             String about = named ? "" : matter.module() + ": ";
-            wrap("", about + matter.what() + ".", text);
+            wrap("", about + matter.what() + (matter.what().endsWith("?") ? "" : "."), text);
             wrap(INDENT, matter.cause(), text);
             matter.steps().forEach(step -> step(step, text));
         }

@@ -1,5 +1,7 @@
 package safekit.linux.mount;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -76,6 +78,15 @@ public final class Fence {
                 .filter(mount -> isFence(table, mount))
                 .map(mount -> Path.of(mount.point()))
                 .toList();
+    }
+
+    /** The mount points of all mounts except fences and mounts of this type. */
+    public static Set<String> otherMountPoints(String exceptType) throws IOException {
+        MountTable table = MountTable.read();
+        return table.mounts().stream()
+                .filter(mount -> !mount.type().equals(exceptType) && !isFence(table, mount))
+                .map(Mount::point)
+                .collect(Collectors.toSet());
     }
 
     /**

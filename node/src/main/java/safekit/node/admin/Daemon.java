@@ -1,5 +1,6 @@
 package safekit.node.admin;
 
+import safekit.node.supervision.VolumeWatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,6 +105,7 @@ final class Daemon implements AutoCloseable {
     private final MaintenanceKeeper maintenance;
     private final BootMark bootMark;
     private final BootStarts bootStarts;
+    private final VolumeWatch volumes;
     private final ScheduledExecutorService later =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("boot").daemon().factory());
@@ -220,6 +222,7 @@ final class Daemon implements AutoCloseable {
         this.moduleVerbs =
                 new ModuleVerbs(modules, supervisor, bootStarts, states, stops, parts.records());
         this.orders = new NodeOrders(home, commands, deliveries::pack, cluster, members::isOff);
+        this.volumes = new VolumeWatch(home, modules, supervisor, bootStarts, parts.standIn());
         register(parts.records(), nodes);
     }
 
@@ -272,6 +275,7 @@ final class Daemon implements AutoCloseable {
         maintenance.start(bootStarts, boot);
         bootMark.set();
         bootStarts.begin();
+        problems.addSource("the data volumes", volumes);
         orders.recover();
         return LocalServer.open(home.controlSocket(), commands.audited(orders));
     }

@@ -1,5 +1,8 @@
 package safekit.node.supervision;
 
+import safekit.node.volume.Volumes;
+import safekit.core.volume.WrongVolume;
+import safekit.core.mirror.Order;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,9 +22,9 @@ final class StartConditions {
     private final Map<String, String> told = new TreeMap<>();
 
     /** Fails with the reason when the machine lacks something that the module needs. */
-    void require(ModuleHome module, @Nullable ModuleConfig config)
+    void require(ModuleHome module, @Nullable ModuleConfig config, Order order)
             throws IOException, CommandFailed {
-        String unmet = config == null ? "" : Requirements.unmet(module, config);
+        String unmet = config == null ? "" : unmet(module, config, order);
         if (unmet.isEmpty()) {
             told.remove(module.name());
             return;
@@ -32,5 +35,21 @@ final class StartConditions {
             }
         }
         throw new CommandFailed("the module %s cannot start: %s".formatted(module.name(), unmet));
+    }
+
+    /** The volumes come first: without its volume a directory is missing, but must not be made. */
+    private static String unmet(ModuleHome module, ModuleConfig config, Order order)
+            throws IOException {
+        Volumes volumes = Volumes.inspect(module, config);
+        for (WrongVolume wrong : volumes.wrong()) {
+            if (!wrong.isAcceptedBy(order)) {
+                return wrong.explanation();
+            }
+        }
+        String unmet = Requirements.unmet(module, config);
+        if (unmet.isEmpty()) {
+            volumes.accept();
+        }
+        return unmet;
     }
 }

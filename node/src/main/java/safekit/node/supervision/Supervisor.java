@@ -158,7 +158,8 @@ public final class Supervisor implements AutoCloseable {
         }
         ModuleHome module = modules.requiredActive(name);
         Files.createDirectories(module.userVar());
-        conditions.require(module, modules.readable(name));
+        conditions.require(module, modules.readable(name), order);
+        standIn.protect(name);
         Configuration.forgetFormer(module);
         Reserve.of(home).beforeStart();
         long incarnation = Incarnations.next(module);

@@ -1,5 +1,6 @@
 package safekit.node.warden;
 
+import safekit.node.volume.Volumes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +49,9 @@ public final class NodeWarden implements StandIn, Cleaner {
     private final Map<String, ModuleWarden> wardens = new TreeMap<>();
     private final Set<String> died = new HashSet<>();
 
+    /** The modules between {@link #begin} and {@link #end}, with their last dead incarnation. */
+    private final Map<String, Long> stopped = new TreeMap<>();
+
     /**
      * @param anchorHolds whether the directories of a module carry its tuple's anchor
      */
@@ -64,6 +68,7 @@ public final class NodeWarden implements StandIn, Cleaner {
     @Override
     public synchronized void begin(String module, long deadIncarnation) {
         Handover before = stop(module);
+        stopped.put(module, deadIncarnation);
         try {
             ModuleHome its = home.module(module);
             ModuleConfig config = modules.readable(module);
@@ -85,7 +90,29 @@ public final class NodeWarden implements StandIn, Cleaner {
     }
 
     @Override
+    public synchronized void protect(String module) {
+        Long deadIncarnation = stopped.get(module);
+        ModuleConfig config = modules.readable(module);
+        if (deadIncarnation == null || config == null) {
+            return;
+        }
+        try {
+            boolean fenced = true;
+            for (ReplicatedDirectory directory : config.directories()) {
+                fenced &= Fence.raised(Path.of(directory.directory()));
+            }
+            if (!fenced && paired(home.module(module), config)) {
+                // Protecting may change the tuple, which the running stand-in has open.
+                begin(module, deadIncarnation);
+            }
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.ERROR, "{0} is not write-protected: {1}", module, e);
+        }
+    }
+
+    @Override
     public synchronized Handover end(String module) {
+        stopped.remove(module);
         Handover handover = stop(module);
         boolean receiver = died.remove(module) && handover.diedAsPrimary();
         return new Handover(handover.reservedNanos(), receiver);
@@ -144,8 +171,13 @@ public final class NodeWarden implements StandIn, Cleaner {
 
     /**
      * Protects the data of a pair from changes while the module does not serve, also after a boot.
+     * A directory whose volume is missing gets no fence, which would stay beneath the volume.
      */
     private static void fence(ModuleHome its, ModuleConfig config) throws IOException {
+        Volumes volumes = Volumes.inspect(its, config);
+        if (volumes.wrong().isEmpty()) {
+            volumes.accept();
+        }
         if (!paired(its, config)) {
             return;
         }
@@ -153,7 +185,9 @@ public final class NodeWarden implements StandIn, Cleaner {
         var open = new ArrayList<Path>();
         for (ReplicatedDirectory directory : config.directories()) {
             Path path = Path.of(directory.directory());
-            if (Fence.raise(path)) {
+            if (!volumes.isRight(path)) {
+                boolean _ = Fence.lift(path);
+            } else if (Fence.raise(path)) {
                 open.add(path);
             }
         }

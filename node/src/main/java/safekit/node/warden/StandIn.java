@@ -23,6 +23,12 @@ public interface StandIn {
      */
     void begin(String module, long deadIncarnation);
 
+    /**
+     * Write-protects the directories of a stopped module that were mounted after {@link #begin}.
+     * Does nothing while the module runs.
+     */
+    default void protect(String module) {}
+
     /** Ends standing in, because a process starts next or the module is no longer configured. */
     Handover end(String module);
 
