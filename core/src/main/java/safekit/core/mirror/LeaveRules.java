@@ -298,6 +298,7 @@ final class LeaveRules {
         if (move.s.phase == Phase.RECEIVING) {
             move.s.reintegrationFailed = true;
             move.log(Message.COPY_BROKE_OFF.line(move.s.settings.peerName(), why));
+            RetryRules.brokeOff(move);
         }
         close(
                 move,

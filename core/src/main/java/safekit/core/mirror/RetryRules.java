@@ -3,9 +3,10 @@ package safekit.core.mirror;
 import safekit.core.message.Message;
 
 /**
- * Lets a secondary that fails, for example because its disk is full, try again after a pause. The
- * pause begins with an eighth of {@code timeout} and doubles with each failure, up to twice the
- * {@code timeout}. It is short again after the node has been SECOND for the longest pause.
+ * Makes a secondary pause before the next resync when it has failed, for example because its disk
+ * is full, or when a resync broke off for any other reason. The pause begins with an eighth of
+ * {@code timeout} and doubles with each failure, up to twice the {@code timeout}. It is short again
+ * after the node has been SECOND for the longest pause.
  */
 final class RetryRules {
     private static final int FIRST_PART = 8;
@@ -26,6 +27,13 @@ final class RetryRules {
                         .line("%s: %s; next try in %d s".formatted(s.settings.name(), why, seconds))
                         .from("reintegre"));
         move.resource("rfs.reintegre_failed", "true", "reintegre");
+    }
+
+    /** A resync broke off. Unless this node has just reported a failure, that counts as one. */
+    static void brokeOff(Move move) {
+        if (mayTry(move.s)) {
+            failed(move, "the resync is not complete");
+        }
     }
 
     /** Whether a copy to this node may begin. */

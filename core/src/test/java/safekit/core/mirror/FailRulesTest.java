@@ -35,6 +35,23 @@ class FailRulesTest {
         assertThat(settled.next().phase()).isEqualTo(Phase.CLOSING);
     }
 
+    /** The sender closes the stream when it cannot read a file, so no failure arrives here. */
+    @Test
+    void each_resync_that_breaks_off_doubles_the_pause() {
+        MirrorState state = MirrorState.idle(settings(), Tuple.empty(0));
+        for (int doublings = 0; doublings < 3; doublings++) {
+            state.phase = Phase.RECEIVING;
+            state.role = ModuleState.SECOND;
+            state.scripts = ModuleState.SECOND;
+            state.ending = null;
+            state.running = state.receivesFrom;
+            state = Mirror.step(state, new Event.StreamDown(0, "closed")).next();
+            assertThat(RetryRules.mayTry(state)).isFalse();
+            assertThat(state.receivesFrom - state.running)
+                    .isEqualTo((settings().timeoutNanos() / 8) << doublings);
+        }
+    }
+
     /** For instance because its stream moved to another network soon after it was SECOND. */
     @Test
     void only_a_secondary_that_failed_waits_before_it_is_copied_to_again() {
