@@ -92,6 +92,33 @@ class VerifyTest {
     }
 
     @Test
+    void holes_are_not_read_and_data_in_them_is_found() throws Exception {
+        try (var pair = new Pair(Host.Options.RECEIPT)) {
+            pair.alone();
+            try (var file = new RandomAccessFile(pair.primary.directory + "/sparse", "rw")) {
+                file.setLength((1L << 30) + 5);
+                file.seek(100 << 20);
+                file.write(1);
+            }
+            pair.copy(Meeting.Copy.EVERYTHING);
+            long before = bytesRead();
+            assertThat(verified(pair).differences()).isEmpty();
+            assertThat(bytesRead() - before).isLessThan(100 << 20);
+
+            flip(pair.secondary.directory.resolve("sparse"), 512 << 20);
+            assertThat(verified(pair).differences())
+                    .extracting(Verification.Difference::what)
+                    .containsExactly("content from byte " + (512 << 20) + " on");
+        }
+    }
+
+    /** How much this process has read by system calls. */
+    private static long bytesRead() throws IOException {
+        String first = Files.readAllLines(Path.of("/proc/self/io")).getFirst();
+        return Long.parseLong(first.substring("rchar: ".length()));
+    }
+
+    @Test
     void what_differs_is_named_and_nothing_else() throws Exception {
         try (var pair = pair()) {
             Path there = pair.secondary.directory;

@@ -11,17 +11,15 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.bytes.Bytes;
 import safekit.core.replication.Attributes;
 import safekit.core.replication.BlockCompare;
-import safekit.core.replication.BlockHash;
 import safekit.core.replication.Digests;
 import safekit.core.replication.Entry;
 import safekit.core.replication.FileId;
 import safekit.core.replication.Moment;
 import safekit.core.replication.Name;
 import safekit.core.replication.Operation;
-import safekit.replication.reintegration.ZeroBlocks;
+import safekit.replication.reintegration.ZoneDigests;
 import safekit.replication.tree.OwnNames;
 import safekit.replication.tree.TreeAccess;
-import safekit.replication.tree.Xxh3;
 
 /**
  * Applies the operations that only a reintegration sends: names of directories, whole files,
@@ -36,8 +34,7 @@ final class CopyApplier {
     private final FileTable files;
     private final Applier live;
     private final CopyTotals totals;
-    private final BlockHash hash = new Xxh3();
-    private final ZeroBlocks zeros = new ZeroBlocks(hash);
+    private final ZoneDigests zones = new ZoneDigests();
 
     /**
      * This node's names in the directory that is being listed, from where the listing has got to.
@@ -45,9 +42,6 @@ final class CopyApplier {
     private @Nullable OwnNames own;
 
     private boolean allNames;
-
-    /** The buffer for data that is compared. It is used again and again. */
-    private ByteBuffer zone = ByteBuffer.allocate(0);
 
     CopyApplier(TreeAccess tree, FileTable files, Applier live, Consumer<FileId> detail) {
         totals = new CopyTotals(detail);
@@ -131,23 +125,7 @@ final class CopyApplier {
     private BitSet differing(
             TreeAccess.OpenFile file, long offset, long length, int blockSize, Digests theirs)
             throws IOException {
-        Digests mine;
-        if (file.data(offset) >= offset + length) {
-            long there = Math.clamp(file.stat().size() - offset, 0, length);
-            mine = zeros.digests(there, blockSize);
-        } else {
-            ByteBuffer content = room((int) length);
-            file.read(offset, content);
-            mine = BlockCompare.digests(content.flip(), blockSize, hash);
-        }
-        return BlockCompare.differing(theirs, mine);
-    }
-
-    private ByteBuffer room(int length) {
-        if (zone.capacity() < length) {
-            zone = ByteBuffer.allocate(length);
-        }
-        return zone.clear().limit(length);
+        return BlockCompare.differing(theirs, zones.digests(file, offset, (int) length, blockSize));
     }
 
     /** Makes a hole where the primary's file has one. */

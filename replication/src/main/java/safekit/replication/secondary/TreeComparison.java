@@ -1,7 +1,6 @@
 package safekit.replication.secondary;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -10,18 +9,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import safekit.core.replication.BlockCompare;
-import safekit.core.replication.BlockHash;
 import safekit.core.replication.Digests;
 import safekit.core.replication.FileId;
 import safekit.core.replication.Name;
 import safekit.core.replication.Operation;
 import safekit.core.replication.Path;
+import safekit.replication.reintegration.ZoneDigests;
 import safekit.replication.settings.Verification;
 import safekit.replication.tree.Causes;
 import safekit.replication.tree.HandleTree;
 import safekit.replication.tree.OwnNames;
 import safekit.replication.tree.TreeAccess;
-import safekit.replication.tree.Xxh3;
 
 /**
  * Compares the files here with what the primary says about its own, at the same point of the
@@ -34,7 +32,7 @@ final class TreeComparison {
     private final TreeAccess tree;
     private final Applier live;
     private final FoundDifferences report;
-    private final BlockHash hash = new Xxh3();
+    private final ZoneDigests zones = new ZoneDigests();
 
     TreeComparison(TreeAccess tree, Applier live, FoundDifferences report) {
         this.tree = tree;
@@ -166,13 +164,11 @@ final class TreeComparison {
     }
 
     private BitSet blocks(Operation.VerifyFile v, FileId file) throws IOException {
-        ByteBuffer zone = ByteBuffer.allocate(v.digests().count() * v.blockSize());
+        int length = Math.clamp(v.size() - v.offset(), 0, v.digests().count() * v.blockSize());
         try (TreeAccess.OpenFile open = tree.open(file, false)) {
-            zone.limit(Math.clamp(v.size() - v.offset(), 0, zone.capacity()));
-            open.read(v.offset(), zone);
+            Digests mine = zones.digests(open, v.offset(), length, v.blockSize());
+            return BlockCompare.differing(v.digests(), mine);
         }
-        Digests mine = BlockCompare.digests(zone.flip(), v.blockSize(), hash);
-        return BlockCompare.differing(v.digests(), mine);
     }
 
     private void found(FileId directory, Optional<Name> name, String what) throws IOException {

@@ -1,7 +1,6 @@
 package safekit.replication.verification;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,13 +8,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import safekit.core.bytes.Bytes;
 import safekit.core.replication.BlockCompare;
-import safekit.core.replication.BlockHash;
 import safekit.core.replication.Digests;
 import safekit.core.replication.FileId;
 import safekit.core.replication.Name;
 import safekit.core.replication.Operation;
+import safekit.replication.reintegration.ZoneDigests;
 import safekit.replication.tree.TreeAccess;
-import safekit.replication.tree.Xxh3;
 
 /** Reads files and names for a verification. They cannot change meanwhile. */
 final class VerifiedFile {
@@ -38,7 +36,7 @@ final class VerifiedFile {
 
     private final TreeAccess tree;
     private final int zone;
-    private final BlockHash hash = new Xxh3();
+    private final ZoneDigests zones = new ZoneDigests();
 
     /** Prepares to read so many bytes of a file at a time, in whole blocks. */
     VerifiedFile(TreeAccess tree, int zone) {
@@ -114,10 +112,8 @@ final class VerifiedFile {
     }
 
     private Digests digests(FileId file, long offset, int length) throws IOException {
-        ByteBuffer data = ByteBuffer.allocate(length);
         try (TreeAccess.OpenFile open = tree.open(file, false)) {
-            open.read(offset, data);
+            return zones.digests(open, offset, length, BlockCompare.COARSE);
         }
-        return BlockCompare.digests(data.flip(), BlockCompare.COARSE, hash);
     }
 }
