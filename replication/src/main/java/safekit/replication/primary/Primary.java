@@ -177,7 +177,7 @@ public final class Primary {
      * now.
      */
     private boolean introduced(FileChange changed) throws IOException {
-        if (!sender.forwards() || !changesKnown(changed.change().kind)) {
+        if (!sender.forwards() || !changesKnown(changed.change())) {
             return true;
         }
         KnownFiles.Way way =
@@ -195,11 +195,14 @@ public final class Primary {
 
     /**
      * Whether the receiver must know the file before the change is made: by its old name when it
-     * gets another one. A name that moves is the same on both sides, but not in a mixture.
+     * gets another one. A name that moves is the same on both sides, but not in a mixture. The
+     * files of an exchange must be known because their times follow.
      */
-    private boolean changesKnown(Change.Kind kind) {
+    private boolean changesKnown(Change change) {
+        Change.Kind kind = change.kind;
         return !ChangeLocks.ofNames(kind)
                 || kind == Change.Kind.LINK
+                || Translation.exchanges(change)
                 || (kind == Change.Kind.RENAME && sender.known.lenient());
     }
 

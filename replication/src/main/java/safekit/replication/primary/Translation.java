@@ -176,6 +176,10 @@ public final class Translation {
         if (changed.change().kind == Change.Kind.RENAME && isWhiteout(changed.change())) {
             introduceWhiteout(changed.entry());
         }
+        if (exchanges(changed.change())) {
+            touchDirectory(changed.entry());
+            touchDirectory(changed.newEntry());
+        }
         if (victim == null || !sender.known.everythingInDoubt()) {
             return;
         }
@@ -200,6 +204,16 @@ public final class Translation {
             }
             default -> {}
         }
+    }
+
+    /**
+     * Sends the times of an exchanged directory. When it gets another parent, xfs changes its
+     * modification time and other file systems do not.
+     */
+    private void touchDirectory(Entry entry) throws IOException {
+        tree.lookup(entry.parent(), entry.name())
+                .filter(TreeAccess.Node::directory)
+                .ifPresent(directory -> sender.touch(directory.id()));
     }
 
     private static boolean isWhiteout(Change change) {
