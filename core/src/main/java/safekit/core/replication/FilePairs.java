@@ -1,6 +1,7 @@
 package safekit.core.replication;
 
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,10 +14,16 @@ public final class FilePairs {
     private static final int FIRST = 64;
     private static final int NONE = -1;
 
-    private long[] theirs = new long[FIRST];
-    private int[] theirGenerations = new int[FIRST];
-    private long[] ours = new long[FIRST];
-    private int[] ourGenerations = new int[FIRST];
+    private static final int PAGE_PAIRS = 1024;
+
+    // The words of a pair: two file numbers, and both generations in one word.
+    private static final int THEIRS = 0;
+    private static final int OURS = 1;
+    private static final int GENERATIONS = 2;
+    private static final int WORDS = 3;
+
+    /** The pairs. Growing by pages needs no second copy of them, which the heap may not hold. */
+    private final List<long[]> pages = new ArrayList<>();
 
     /**
      * A hash table for each side finds a pair: it holds the pair's position plus one; 0 means that
@@ -42,9 +49,9 @@ public final class FilePairs {
     /** The file of this node that belongs to a file of the other one. */
     public Optional<FileId> ours(FileId their) {
         int at = position(their);
-        return at == NONE || ours[at] == 0
+        return at == NONE || get(at, OURS) == 0
                 ? Optional.empty()
-                : Optional.of(new FileId(ours[at], ourGenerations[at]));
+                : Optional.of(new FileId(get(at, OURS), ourGeneration(at)));
     }
 
     /** The file of the other node that belongs to a file of this one. */
@@ -52,7 +59,7 @@ public final class FilePairs {
         int entry = byOurs[ourSlot(our.number(), our.generation())];
         return entry == 0
                 ? Optional.empty()
-                : Optional.of(new FileId(theirs[entry - 1], theirGenerations[entry - 1]));
+                : Optional.of(new FileId(get(entry - 1, THEIRS), theirGeneration(entry - 1)));
     }
 
     /**
@@ -62,13 +69,13 @@ public final class FilePairs {
     public void put(FileId their, FileId our) {
         remove(their);
         theirs(our).ifPresent(this::part);
-        if (size == theirs.length) {
-            grow();
-        }
-        theirs[size] = their.number();
-        theirGenerations[size] = their.generation();
-        ours[size] = our.number();
-        ourGenerations[size] = our.generation();
+        makeRoom();
+        set(size, THEIRS, their.number());
+        set(size, OURS, our.number());
+        set(
+                size,
+                GENERATIONS,
+                (long) their.generation() << 32 | Integer.toUnsignedLong(our.generation()));
         size++;
         byTheirs[theirSlot(their.number(), their.generation())] = size;
         byOurs[ourSlot(our.number(), our.generation())] = size;
@@ -77,9 +84,9 @@ public final class FilePairs {
     /** Notes that a file of the other node has lost its partner here. It is still remembered. */
     public void part(FileId their) {
         int at = position(their);
-        if (at != NONE && ours[at] != 0) {
-            free(false, ourSlot(ours[at], ourGenerations[at]));
-            ours[at] = 0;
+        if (at != NONE && get(at, OURS) != 0) {
+            free(false, ourSlot(get(at, OURS), ourGeneration(at)));
+            set(at, OURS, 0);
         }
     }
 
@@ -97,8 +104,8 @@ public final class FilePairs {
     /** Forgets all files of the other node that have no partner here. */
     public void removeParted() {
         for (int at = size - 1; at >= 0; at--) {
-            if (ours[at] == 0) {
-                remove(new FileId(theirs[at], theirGenerations[at]));
+            if (get(at, OURS) == 0) {
+                remove(new FileId(get(at, THEIRS), theirGeneration(at)));
             }
         }
     }
@@ -112,14 +119,13 @@ public final class FilePairs {
         if (from == to) {
             return;
         }
-        byTheirs[theirSlot(theirs[from], theirGenerations[from])] = to + 1;
-        if (ours[from] != 0) {
-            byOurs[ourSlot(ours[from], ourGenerations[from])] = to + 1;
+        byTheirs[theirSlot(get(from, THEIRS), theirGeneration(from))] = to + 1;
+        if (get(from, OURS) != 0) {
+            byOurs[ourSlot(get(from, OURS), ourGeneration(from))] = to + 1;
         }
-        theirs[to] = theirs[from];
-        theirGenerations[to] = theirGenerations[from];
-        ours[to] = ours[from];
-        ourGenerations[to] = ourGenerations[from];
+        for (int word = 0; word < WORDS; word++) {
+            set(to, word, get(from, word));
+        }
     }
 
     private int theirSlot(long number, int generation) {
@@ -127,7 +133,7 @@ public final class FilePairs {
         int slot = FileId.hash(number, generation, 0) & mask;
         while (byTheirs[slot] != 0) {
             int at = byTheirs[slot] - 1;
-            if (theirs[at] == number && theirGenerations[at] == generation) {
+            if (get(at, THEIRS) == number && theirGeneration(at) == generation) {
                 return slot;
             }
             slot = (slot + 1) & mask;
@@ -140,7 +146,7 @@ public final class FilePairs {
         int slot = FileId.hash(number, generation, 0) & mask;
         while (byOurs[slot] != 0) {
             int at = byOurs[slot] - 1;
-            if (ours[at] == number && ourGenerations[at] == generation) {
+            if (get(at, OURS) == number && ourGeneration(at) == generation) {
                 return slot;
             }
             slot = (slot + 1) & mask;
@@ -158,8 +164,9 @@ public final class FilePairs {
             int wanted =
                     mask
                             & (ofTheirs
-                                    ? FileId.hash(theirs[position], theirGenerations[position], 0)
-                                    : FileId.hash(ours[position], ourGenerations[position], 0));
+                                    ? FileId.hash(
+                                            get(position, THEIRS), theirGeneration(position), 0)
+                                    : FileId.hash(get(position, OURS), ourGeneration(position), 0));
             if (((at - wanted) & mask) >= ((at - hole) & mask)) {
                 table[hole] = table[at];
                 hole = at;
@@ -168,22 +175,38 @@ public final class FilePairs {
         table[hole] = 0;
     }
 
-    private void grow() {
-        int capacity = size + size / 2;
-        theirs = Arrays.copyOf(theirs, capacity);
-        theirGenerations = Arrays.copyOf(theirGenerations, capacity);
-        ours = Arrays.copyOf(ours, capacity);
-        ourGenerations = Arrays.copyOf(ourGenerations, capacity);
-        if (3L * capacity > 2L * byTheirs.length) {
+    private void makeRoom() {
+        if (size == pages.size() * PAGE_PAIRS) {
+            pages.add(new long[PAGE_PAIRS * WORDS]);
+        }
+        if (3L * (size + 1) > 2L * byTheirs.length) {
             int places = 2 * byTheirs.length;
+            byTheirs = new int[0]; // Frees the old tables before the new ones are allocated.
+            byOurs = byTheirs;
             byTheirs = new int[places];
             byOurs = new int[places];
             for (int at = 0; at < size; at++) {
-                byTheirs[theirSlot(theirs[at], theirGenerations[at])] = at + 1;
-                if (ours[at] != 0) {
-                    byOurs[ourSlot(ours[at], ourGenerations[at])] = at + 1;
+                byTheirs[theirSlot(get(at, THEIRS), theirGeneration(at))] = at + 1;
+                if (get(at, OURS) != 0) {
+                    byOurs[ourSlot(get(at, OURS), ourGeneration(at))] = at + 1;
                 }
             }
         }
+    }
+
+    private long get(int at, int word) {
+        return pages.get(at / PAGE_PAIRS)[at % PAGE_PAIRS * WORDS + word];
+    }
+
+    private void set(int at, int word, long value) {
+        pages.get(at / PAGE_PAIRS)[at % PAGE_PAIRS * WORDS + word] = value;
+    }
+
+    private int theirGeneration(int at) {
+        return (int) (get(at, GENERATIONS) >>> 32);
+    }
+
+    private int ourGeneration(int at) {
+        return (int) get(at, GENERATIONS);
     }
 }

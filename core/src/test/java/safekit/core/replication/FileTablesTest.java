@@ -103,6 +103,22 @@ class FileTablesTest {
     }
 
     @Test
+    void pairs_move_between_pages() {
+        var pairs = new FilePairs();
+        for (int i = 1; i <= 5000; i++) {
+            pairs.put(new FileId(i, -i), new FileId(-i, i - 2500));
+        }
+        for (int i = 1; i <= 5000; i += 2) {
+            pairs.remove(new FileId(i, -i));
+        }
+        assertThat(pairs.size()).isEqualTo(2500);
+        for (int i = 2; i <= 5000; i += 2) {
+            assertThat(pairs.ours(new FileId(i, -i))).contains(new FileId(-i, i - 2500));
+            assertThat(pairs.theirs(new FileId(-i, i - 2500))).contains(new FileId(i, -i));
+        }
+    }
+
+    @Test
     void pairs_are_found_from_both_sides() {
         Seeds.each(
                 50,

@@ -16,6 +16,7 @@ import safekit.core.replication.FileId;
 import safekit.core.replication.FileQueue;
 import safekit.core.replication.FileSet;
 import safekit.core.replication.Name;
+import safekit.replication.settings.FileLimit;
 import safekit.replication.tree.TreeAccess;
 
 /**
@@ -42,6 +43,14 @@ final class ChangedFiles {
     private final BooleanSupplier wanted;
     private final FileSet whole = new FileSet();
     private final FileQueue directories = new FileQueue();
+    private final FileLimit limit = FileLimit.current();
+
+    /** Whether only files with several names are remembered, because no other comes up twice. */
+    private boolean everything;
+
+    /** Files of all types, directories included. */
+    private long inodes;
+
     private long files;
     private long bytes;
     private long looked;
@@ -59,10 +68,11 @@ final class ChangedFiles {
 
     /**
      * Counts the files and bytes that these log records cover. Files that are removed meanwhile do
-     * not count.
+     * not count. Fails as soon as there are more files than the {@link FileLimit}.
      */
     Sum sum(Extents changed) throws IOException {
-        if (changed.everything()) {
+        everything = changed.everything();
+        if (everything) {
             for (int root = 0; root < tree.directories(); root++) {
                 directories.add(FileId.root(root));
             }
@@ -70,8 +80,7 @@ final class ChangedFiles {
             return new Sum(true, files, bytes);
         }
         for (Entry entry : changed.names()) {
-            Optional<TreeAccess.Node> node = tree.lookup(entry.parent(), entry.name());
-            node.ifPresent(this::found);
+            count(entry.parent(), entry.name());
         }
         walk();
         parts(changed);
@@ -79,13 +88,15 @@ final class ChangedFiles {
     }
 
     private void walk() throws IOException {
-        for (var next = directories.takeLast(); next.isPresent(); next = directories.takeLast()) {
+        for (var next = directories.takeLast();
+                next.isPresent() && wanted.getAsBoolean();
+                next = directories.takeLast()) {
             FileId directory = next.get();
             Name from = null;
             do {
                 TreeAccess.Names names = names(directory, from);
                 for (Name name : names.names()) {
-                    tree.lookup(directory, name).ifPresent(this::found);
+                    count(directory, name);
                 }
                 from = names.end();
             } while (from != null && wanted.getAsBoolean());
@@ -100,12 +111,21 @@ final class ChangedFiles {
         }
     }
 
-    private void found(TreeAccess.Node node) {
-        if (node.directory()) {
-            directories.add(node.id());
-        } else if (node.regular() && whole.add(node.id())) {
-            files++;
-            bytes += node.size();
+    private void count(FileId directory, Name name) throws IOException {
+        TreeAccess.Node node = tree.lookup(directory, name).orElse(null);
+        if (node == null) {
+            return;
+        }
+        boolean once = everything && (node.directory() || node.links() == 1);
+        if (once || whole.add(node.id())) {
+            inodes++;
+            limit.check(inodes);
+            if (node.directory()) {
+                directories.add(node.id());
+            } else if (node.regular()) {
+                files++;
+                bytes += node.size();
+            }
         }
         looked++;
         if (looked % TURN == 0) {

@@ -2,8 +2,10 @@ package safekit.replication.reintegration;
 
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import safekit.core.replication.Extents;
 import safekit.replication.settings.CopyEstimate;
+import safekit.replication.settings.FileLimit;
 import safekit.replication.tree.Causes;
 import safekit.replication.tree.TreeAccess;
 
@@ -27,18 +29,29 @@ public final class CopyEstimator {
 
     /** Begins a new count, and ends the one that runs. */
     public void begin(Extents changed) {
-        long me = current.incrementAndGet();
-        count = CopyEstimate.UNKNOWN;
-        Thread.ofPlatform().daemon().name("replication counts").start(() -> run(me, changed));
+        begin(changed, _ -> {});
     }
 
-    private void run(long me, Extents changed) {
+    /** The same, and reports on the counting thread if there are too many files to replicate. */
+    void begin(Extents changed, Consumer<IOException> tooMany) {
+        long me = current.incrementAndGet();
+        count = CopyEstimate.UNKNOWN;
+        Thread.ofPlatform()
+                .daemon()
+                .name("replication counts")
+                .start(() -> run(me, changed, tooMany));
+    }
+
+    private void run(long me, Extents changed, Consumer<IOException> tooMany) {
         CopyEstimate result;
         try {
             var sum = new ChangedFiles(tree, extentSize, () -> current.get() == me).sum(changed);
             result = new CopyEstimate(true, sum.everything(), sum.files(), sum.bytes(), "");
         } catch (IOException failed) {
             result = new CopyEstimate(true, false, 0, 0, Causes.reason(failed));
+            if (failed instanceof FileLimit.Exceeded && current.get() == me) {
+                tooMany.accept(failed);
+            }
         } catch (RuntimeException | Error bug) { // Nobody's data depend on a count.
             result = new CopyEstimate(true, false, 0, 0, "" + bug);
         }

@@ -1,5 +1,7 @@
 package safekit.replication.reintegration;
 
+import java.io.IOException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.core.replication.Extents;
 import safekit.core.replication.LogRecord;
@@ -29,11 +31,15 @@ final class CopyMeter {
         total = new CopyEstimator(tree, sender.extentSize());
     }
 
-    /** Called when a reintegration begins. */
-    synchronized void begin(Copier copier, ResyncPlan plan) {
+    /**
+     * Called when a reintegration begins.
+     *
+     * @param tooMany told if the count finds too many files, long before the copy would
+     */
+    synchronized void begin(Copier copier, ResyncPlan plan, Consumer<IOException> tooMany) {
         work = copier;
         begun = System.nanoTime();
-        total.begin(all(plan));
+        total.begin(all(plan), tooMany);
     }
 
     private static Extents all(ResyncPlan plan) {

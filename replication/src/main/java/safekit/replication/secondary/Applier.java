@@ -276,8 +276,8 @@ final class Applier {
 
     private void createUnnamed(Operation.CreateUnnamed c) throws IOException {
         TreeAccess.Unnamed made = tree.createUnnamed(directory(c.directory()), c.attributes());
-        files.bind(c.file(), made.id());
         unnamed.put(made.id(), made.kept());
+        files.bind(c.file(), made.id());
     }
 
     private void forget(FileId sender) throws IOException {

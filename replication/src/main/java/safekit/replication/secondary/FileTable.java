@@ -3,6 +3,7 @@ package safekit.replication.secondary;
 import java.util.Optional;
 import safekit.core.replication.FileId;
 import safekit.core.replication.FilePairs;
+import safekit.replication.settings.FileLimit;
 
 /**
  * Knows which file of this node the primary means by each of its ids, for one session
@@ -11,6 +12,7 @@ import safekit.core.replication.FilePairs;
 final class FileTable {
     private static final FileId GONE = new FileId(-1, -1);
 
+    private final FileLimit limit = FileLimit.current();
     private final FilePairs pairs = new FilePairs();
     private boolean strict;
 
@@ -32,7 +34,10 @@ final class FileTable {
         return pairs.theirs(here).filter(bound -> !bound.equals(sender)).isPresent();
     }
 
-    void bind(FileId sender, FileId here) {
+    void bind(FileId sender, FileId here) throws FileLimit.Exceeded {
+        if (pairs.size() >= limit.files() && !pairs.knows(sender)) {
+            limit.check(pairs.size() + 1L);
+        }
         pairs.put(sender, here);
     }
 
