@@ -126,7 +126,7 @@ public final class ReplicationEngine implements AutoCloseable {
                         settings.acknowledgeOnReceipt(),
                         slow,
                         report,
-                        this::fail,
+                        this::cannotApply,
                         this::checkpointHeld,
                         verifications.found());
         reintegration = new Reintegration(sender, tree, log, settings, report, this::raise);
@@ -184,6 +184,11 @@ public final class ReplicationEngine implements AutoCloseable {
 
     private void fail(String why) {
         raise(now -> new Event.ReplicationFailed(now, why));
+    }
+
+    private void cannotApply(String why) {
+        report.cannotReplicate(why);
+        fail(why);
     }
 
     private void checkpointHeld(long session, long number) {

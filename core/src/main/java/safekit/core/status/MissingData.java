@@ -15,7 +15,10 @@ final class MissingData {
         StatusReport.Line line = verdict.line();
         List<String> affected =
                 members.stream()
-                        .filter(it -> it.reports(line.module(), ReportedProblem.Impact.DATA_MISSING))
+                        .filter(
+                                it ->
+                                        it.reports(
+                                                line.module(), ReportedProblem.Impact.DATA_MISSING))
                         .map(Member::node)
                         .toList();
         if (affected.isEmpty()) {

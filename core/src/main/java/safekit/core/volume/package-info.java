@@ -1,2 +1,2 @@
-/** Decides whether a replicated directory is on the volume that holds the module's data. */
+/** Problems with the volumes of replicated directories: how they are recognized and reported. */
 package safekit.core.volume;

@@ -49,12 +49,14 @@ class MissingVolumeTest extends OnTwoNodes {
         node1.sh("echo kept > replicated/kept && sync replicated/kept").orThrow();
         node1.order("boot", "on");
         // As in a module that an older version has stored.
-        node1.sh("rm -f %s/modules/notes/volumes && sync -f .".formatted(node1.safevar())).orThrow();
+        node1.sh("rm -f %s/modules/notes/volumes && sync -f .".formatted(node1.safevar()))
+                .orThrow();
         rebootWithoutVolume(node1);
         node2.start().becomes("WAIT NotReady");
 
         for (Node node : pair.nodes()) {
-            Await.until("node2 is known to wait", PROGRESS, () -> !status(node).contains("on its way"));
+            Await.until(
+                    "node2 is known to wait", PROGRESS, () -> !status(node).contains("on its way"));
             assertThat(statusAbout(node1, node))
                     .contains("volume missing on node1", "mount " + node1.replicated())
                     .doesNotContain("safekit prim", "safekit start", "newest");

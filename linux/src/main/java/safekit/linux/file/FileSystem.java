@@ -40,6 +40,11 @@ enum FileSystem {
         this.known = known;
     }
 
+    /** Whether statfs(2) means this file system by this type. */
+    boolean is(long type) {
+        return magic == (type & 0xFFFFFFFFL);
+    }
+
     /**
      * Says why files of the file system on which this descriptor is open cannot be replicated;
      * empty when they can.

@@ -1,10 +1,10 @@
 package safekit.linux.mount;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**

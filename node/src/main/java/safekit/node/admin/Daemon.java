@@ -1,6 +1,5 @@
 package safekit.node.admin;
 
-import safekit.node.supervision.VolumeWatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,6 +69,7 @@ import safekit.node.supervision.ModuleStates;
 import safekit.node.supervision.Reserve;
 import safekit.node.supervision.Stops;
 import safekit.node.supervision.Supervisor;
+import safekit.node.supervision.VolumeWatch;
 import safekit.node.table.KnownNodes;
 import safekit.node.table.MirrorPairs;
 import safekit.node.table.ModuleConditions;

@@ -20,6 +20,7 @@ import safekit.linux.mount.Mount;
 import safekit.linux.mount.MountTable;
 import safekit.node.home.ModuleHome;
 import safekit.node.script.Scripts;
+import safekit.replication.ReplicatedSubvolumes;
 
 /**
  * Checks what a module needs on its machine beside a right configuration. {@code safekit config}
@@ -157,6 +158,14 @@ public final class Requirements {
             return;
         }
         try (LowerTree tree = LowerTree.open(directory)) {
+            for (String subvolume : ReplicatedSubvolumes.below(replicated, tree)) {
+                findings.error(
+                        replicated.source().of("dir"),
+                        "a btrfs subvolume is below the replicated directory: %s/%s"
+                                .formatted(directory, subvolume),
+                        "a subvolume is a file system of its own, like a mount",
+                        "replace it with a plain directory, or replicate the subvolume itself");
+            }
             SecurityLabel label = SecurityLabel.of(tree);
             if (label.isNobodys()) {
                 findings.warning(

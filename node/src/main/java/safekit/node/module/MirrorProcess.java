@@ -15,6 +15,7 @@ import safekit.core.mirror.Event;
 import safekit.core.mirror.MirrorState;
 import safekit.core.mirror.Order;
 import safekit.core.status.Condition;
+import safekit.core.volume.ReplicationFailure;
 import safekit.linux.clock.BootId;
 import safekit.node.address.Addresses;
 import safekit.node.check.Witnesses;
@@ -29,6 +30,7 @@ import safekit.node.store.TupleFile;
 /** Connects all parts of a running mirror module. */
 final class MirrorProcess implements ModuleProcess {
     private final ModuleLoop<Event> loop;
+    private final String module;
     private final ModuleParts parts;
     private final TupleFile tuple;
     private final Replication replication;
@@ -61,6 +63,7 @@ final class MirrorProcess implements ModuleProcess {
             Runnable reboot)
             throws IOException {
         ModuleConfig config = setup.config();
+        module = setup.home().name();
         loop = new ModuleLoop<>(setup.settings().pulseNanos(), setup.home().name(), journal);
         parts =
                 new ModuleParts(
@@ -241,6 +244,16 @@ final class MirrorProcess implements ModuleProcess {
         @Override
         public void raise(LongFunction<Event> event) {
             loop.raise(event);
+        }
+
+        @Override
+        public void cannotReplicate(String why) {
+            parts.problems().raise(ReplicationFailure.KEY, ReplicationFailure.of(module, why));
+        }
+
+        @Override
+        public void recovered() {
+            parts.problems().clear(ReplicationFailure.KEY);
         }
 
         @Override

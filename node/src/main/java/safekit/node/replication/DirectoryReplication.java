@@ -103,6 +103,10 @@ public final class DirectoryReplication implements Replication {
         if (event instanceof Event.ControlHeard(long _, Control.Granted _)) {
             journal.ofTask(Message.REINTEGRATION_ENDED.line(policy));
         }
+        if (event instanceof Event.ControlHeard(long _, Control control)
+                && (control instanceof Control.Granted || control instanceof Control.Held)) {
+            events.recovered();
+        }
         events.raise(_ -> event);
     }
 
@@ -300,6 +304,7 @@ public final class DirectoryReplication implements Replication {
 
     @Override
     public void mount() throws IOException {
+        Objects.requireNonNull(events).recovered();
         served.mount(
                 module,
                 engine()::sink,
@@ -389,6 +394,11 @@ public final class DirectoryReplication implements Replication {
             var way = new StringBuilder(served.path(file.root().generation()).toString());
             file.names().forEach(name -> way.append('/').append(name));
             journal.write(Message.FILE_COPIED.line(way), 0);
+        }
+
+        @Override
+        public void cannotReplicate(String why) {
+            Objects.requireNonNull(events).cannotReplicate(why);
         }
 
         @Override

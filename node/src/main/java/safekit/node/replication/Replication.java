@@ -28,6 +28,12 @@ public interface Replication extends AutoCloseable {
 
         /** The file system of the module hung and was aborted. The module must start again. */
         default void hung(String why) {}
+
+        /** Something on this node keeps the secondary from having the primary's data. */
+        default void cannotReplicate(String why) {}
+
+        /** What {@link #cannotReplicate} reported is over, or belongs to a former role. */
+        default void recovered() {}
     }
 
     /** Begins to listen for the peer's stream. It is called once, before anything else. */

@@ -1,18 +1,18 @@
 package safekit.node.supervision;
 
-import safekit.node.volume.Volumes;
-import safekit.core.volume.WrongVolume;
-import safekit.core.mirror.Order;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.message.Message;
+import safekit.core.mirror.Order;
+import safekit.core.volume.WrongVolume;
 import safekit.node.home.ModuleHome;
 import safekit.node.install.Requirements;
 import safekit.node.local.CommandFailed;
 import safekit.node.store.ModuleLog;
+import safekit.node.volume.Volumes;
 
 /**
  * Refuses to start a module that lacks something on this machine. safeadmin tries some starts again

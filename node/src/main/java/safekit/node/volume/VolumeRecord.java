@@ -30,7 +30,8 @@ final class VolumeRecord {
     static Map<String, Entry> read(ModuleHome module) throws IOException {
         var entries = new TreeMap<String, Entry>();
         if (Files.exists(file(module))) {
-            for (String line : new String(Files.readAllBytes(file(module)), UTF_8).split("\n", -1)) {
+            for (String line :
+                    new String(Files.readAllBytes(file(module)), UTF_8).split("\n", -1)) {
                 if (line.matches(WORD + " " + WORD + " \\p{XDigit}{1,16}")) {
                     String[] words = line.split(" ", -1);
                     long anchor = Long.parseUnsignedLong(words[2], 16);

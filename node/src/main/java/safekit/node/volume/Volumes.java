@@ -116,7 +116,9 @@ public final class Volumes {
             if (anchor == 0) {
                 return Mark.UNKNOWN;
             }
-            return found == null ? Mark.MISSING : found.holds(anchor) ? Mark.MATCHES : Mark.DIFFERENT;
+            return found == null
+                    ? Mark.MISSING
+                    : found.holds(anchor) ? Mark.MATCHES : Mark.DIFFERENT;
         } catch (IOException e) { // Requirements refuses the start with this reason.
             LOG.log(DEBUG, "the anchor of {0} cannot be read: {1}", directory, e);
             return Mark.UNKNOWN;

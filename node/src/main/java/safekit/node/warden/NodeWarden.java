@@ -1,6 +1,5 @@
 package safekit.node.warden;
 
-import safekit.node.volume.Volumes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +28,7 @@ import safekit.node.store.Dates;
 import safekit.node.store.ModuleLog;
 import safekit.node.store.ResourceStore;
 import safekit.node.store.TupleFile;
+import safekit.node.volume.Volumes;
 
 /**
  * Cares for all mirror modules of this node whose processes do not run: it stands in for them on

@@ -112,6 +112,7 @@ public final class Reintegration {
     private void end(Link link, IOException failed) {
         String why = new Causes(tree, report::path).of(failed);
         report.note("the reintegration failed: " + why);
+        report.cannotReplicate(why);
         if (!why.equals(told)) {
             told = why;
             report.warn("The copy between the two nodes ended, and begins anew: " + why);
@@ -210,7 +211,7 @@ public final class Reintegration {
                     owner -> link.put(owner.type(), ofSession, 0, Encoding.of(owner)),
                     report);
             ResyncPlan plan = planned.plan();
-            progress.begin(work, plan);
+            progress.begin(work, plan, tooMany -> end(link, tooMany));
             boolean everything = planned.everything();
             if (everything) {
                 for (int directory = 0; directory < tree.directories(); directory++) {

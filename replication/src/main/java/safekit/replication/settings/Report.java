@@ -31,6 +31,12 @@ public interface Report {
     /** Called on the secondary when the number of a file's owner means somebody else here. */
     default void otherOwner(Signal.Owner owner, String here) {}
 
+    /**
+     * Called when a resync cannot go on, or when the secondary cannot apply a change, because of
+     * something on this node.
+     */
+    default void cannotReplicate(String why) {}
+
     /** Writes a sentence to the internal trace. */
     void note(String sentence);
 

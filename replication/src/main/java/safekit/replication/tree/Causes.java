@@ -7,10 +7,14 @@ import java.util.function.IntFunction;
 import safekit.core.replication.FileId;
 import safekit.core.replication.Path;
 import safekit.linux.file.FileFlags;
+import safekit.linux.sys.CallFailed;
 import safekit.linux.sys.Errno;
 
 /** Says in words for an administrator why something could not be done with replicated files. */
 public final class Causes {
+    /** With so many free bytes, the disk is not too full for a name or an extended attribute. */
+    private static final long ROOM = 4 << 20;
+
     private final TreeAccess tree;
     private final IntFunction<String> directories;
 
@@ -46,7 +50,20 @@ public final class Causes {
         }
         String root = directories.apply(HandleTree.directory(file));
         return switch (failed.errno()) {
-            case Errno.ENOSPC -> "the disk of %s is full".formatted(root);
+            case Errno.ENOSPC -> noSpace(failed, file, root);
+            case Errno.E2BIG,
+                    Errno.EFBIG,
+                    Errno.EMLINK,
+                    Errno.ENAMETOOLONG,
+                    Errno.EOPNOTSUPP,
+                    Errno.ERANGE ->
+                    "%s (%s)"
+                            .formatted(
+                                    cannotStore(failed, file, root),
+                                    CallFailed.text(failed.errno()));
+            case Errno.EXDEV ->
+                    path(failed, file, root)
+                            + " is a btrfs subvolume or a mount point, which cannot be replicated";
             case Errno.EDQUOT -> "the disk quota of %s is used up".formatted(root);
             case Errno.EROFS -> "the file system of %s is read-only".formatted(root);
             case Errno.EIO -> "the disk of %s fails at %s".formatted(root, at(failed, file, root));
@@ -63,8 +80,42 @@ public final class Causes {
                 + " here (chattr): the replication changes it all the same, an application cannot";
     }
 
+    /**
+     * The kernel also answers ENOSPC when no inode is free, when the extended attributes of a file
+     * exceed their block, and when the index of a directory is full.
+     */
+    private String noSpace(FileFailed failed, FileId file, String root) {
+        String full = "the disk of %s is full".formatted(root);
+        TreeAccess.Space free;
+        try {
+            free = tree.space(HandleTree.directory(file));
+        } catch (IOException unknown) {
+            return full;
+        }
+        boolean name = !failed.below().isEmpty();
+        if (free.bytes() < ROOM) {
+            return full;
+        }
+        if (name && !free.inodes()) {
+            return "the file system of %s has no free inodes".formatted(root);
+        }
+        return name || !failed.act().isEmpty()
+                ? "%s, although %d MiB are free"
+                        .formatted(cannotStore(failed, file, root), free.bytes() >> 20)
+                : full;
+    }
+
+    private String cannotStore(FileFailed failed, FileId file, String root) {
+        String what = failed.act().isEmpty() ? "it" : failed.act();
+        return path(failed, file, root) + ": the file system cannot store " + what;
+    }
+
     private String at(FileFailed failed, FileId file, String root) {
-        return root + way(file) + failed.below() + ": " + failed.reason();
+        return path(failed, file, root) + ": " + failed.reason();
+    }
+
+    private String path(FileFailed failed, FileId file, String root) {
+        return root + way(file) + failed.below();
     }
 
     private String way(FileId file) {

@@ -73,7 +73,12 @@ public final class ExtendedAttributes {
 
     public static int set(int descriptor, Bytes name, Bytes value, int flags) throws IOException {
         int result = LowerFile.setExtended(descriptor, name.toArray(), value.toArray(), flags);
-        return (int) HandleTree.checkAct(result, words(name));
+        if (result >= 0) {
+            return result;
+        }
+        String what =
+                "the extended attribute %s of %d bytes".formatted(words(name), value.length());
+        return (int) HandleTree.checkAct(result, what);
     }
 
     /** Removes an attribute. A label that the kernel does not give up stays. */

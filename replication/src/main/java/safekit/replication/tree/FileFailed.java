@@ -16,30 +16,38 @@ public final class FileFailed extends IOException {
     /** The file or name; null when only the caller knows it. */
     private final transient @Nullable Object where;
 
+    /** The part of the file that is concerned, such as an extended attribute; may be empty. */
+    private final String act;
+
     private final String reason;
     private final int errno;
 
     /** Describes a system call that has failed with this error. */
     FileFailed(@Nullable Object where, String act, int errno) {
-        this(where, (act.isEmpty() ? "" : act + ": ") + CallFailed.text(errno), errno, null);
+        this(where, act, (act.isEmpty() ? "" : act + ": ") + CallFailed.text(errno), errno, null);
     }
 
     /** Describes a name that is not as it should be. */
     public FileFailed(Entry where, String reason) {
-        this(where, reason, 0, null);
+        this(where, "", reason, 0, null);
     }
 
     private FileFailed(
-            @Nullable Object where, String reason, int errno, @Nullable IOException cause) {
+            @Nullable Object where,
+            String act,
+            String reason,
+            int errno,
+            @Nullable IOException cause) {
         super(where == null ? reason : where + ": " + reason, cause);
         this.where = where;
+        this.act = act;
         this.reason = reason;
         this.errno = errno;
     }
 
     /** Returns this failure with the file added, unless it names a file or name already. */
     FileFailed at(FileId file) {
-        return where == null ? new FileFailed(file, reason, errno, this) : this;
+        return where == null ? new FileFailed(file, act, reason, errno, this) : this;
     }
 
     /** The file, or the directory of the name; null when nobody said which. */
@@ -54,6 +62,11 @@ public final class FileFailed extends IOException {
     /** What follows the path of {@link #file}, empty unless a name failed. */
     String below() {
         return where instanceof Entry entry ? "/" + entry.name() : "";
+    }
+
+    /** The part of the file that is concerned; empty for the file as a whole. */
+    String act() {
+        return act;
     }
 
     /** What went wrong, without the file. */

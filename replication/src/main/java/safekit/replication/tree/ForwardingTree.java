@@ -167,6 +167,11 @@ public abstract class ForwardingTree implements TreeAccess {
     }
 
     @Override
+    public Space space(int directory) throws IOException {
+        return below.space(directory);
+    }
+
+    @Override
     public void syncAll() throws IOException {
         below.syncAll();
     }

@@ -21,6 +21,7 @@ import safekit.linux.file.FileStatus;
 import safekit.linux.file.InodeId;
 import safekit.linux.file.LowerFile;
 import safekit.linux.file.LowerTree;
+import safekit.linux.sys.AttributeCalls;
 import safekit.linux.sys.Errno;
 import safekit.linux.sys.Files;
 import safekit.linux.sys.Memory;
@@ -176,7 +177,9 @@ public final class HandleTree implements TreeAccess {
         if (NO_SUCH_NAME.contains(-result)) {
             return Optional.empty();
         }
-        check(result, parent);
+        if (result < 0) {
+            throw new FileFailed(new Entry(parent, name), "", -result);
+        }
         return Optional.of(node(id(directory(parent), status.inode, status.generation), status));
     }
 
@@ -424,6 +427,17 @@ public final class HandleTree implements TreeAccess {
                                     dataOnly ? Files.syncData(descriptor) : Files.sync(descriptor),
                                     file));
         }
+    }
+
+    @Override
+    public Space space(int directory) throws IOException {
+        long statfs = Scratch.mine().structure();
+        check(
+                AttributeCalls.space(trees.get(directory).descriptor(), statfs),
+                FileId.root(directory));
+        long bytes = Memory.longAt(statfs + 8) * Memory.longAt(statfs + 32); // f_bsize, f_bavail
+        boolean unlimited = Memory.longAt(statfs + 40) == 0; // f_files
+        return new Space(bytes, unlimited || Memory.longAt(statfs + 48) > 0); // f_ffree
     }
 
     @Override

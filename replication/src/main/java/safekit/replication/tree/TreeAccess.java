@@ -234,6 +234,16 @@ public interface TreeAccess {
     /** fsync(2) or fdatasync(2). */
     void sync(FileId file, boolean dataOnly) throws IOException;
 
+    /** What is free on the file system of a replicated directory. */
+    Space space(int directory) throws IOException;
+
+    /**
+     * What is free on a file system.
+     *
+     * @param inodes false if all inodes are used
+     */
+    record Space(long bytes, boolean inodes) {}
+
     /** Everything written so far is on the disk when this returns. */
     void syncAll() throws IOException;
 }
