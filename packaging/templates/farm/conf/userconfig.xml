@@ -22,9 +22,15 @@
       <loadbalancing_list>
         <group name="FarmProto">
           <rule port="%PORT%" proto="tcp" filter="on_addr"/>
+          <!-- For /safekit/mosaic.html, the page that shows which node answers. -->
+          <rule port="9010" proto="tcp" filter="on_port"/>
         </group>
       </loadbalancing_list>
     </vip>
+    <!-- When a service stops, the other nodes take this node's clients until it runs again. -->
+    <errd polltimer="5s">
+      <services names="%SERVICES%" class="both" action="stopstart"/>
+    </errd>
     <user>
       <var name="SERVICES" value="%SERVICES%"/>
     </user>

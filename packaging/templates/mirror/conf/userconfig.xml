@@ -25,6 +25,10 @@
     <rfs>
       <replicated dir="%DIRECTORY%"/>
     </rfs>
+    <!-- A service that stops is restarted. After maxloop failures the other node takes over. -->
+    <errd polltimer="5s">
+      <services names="%SERVICES%" class="prim" action="restart"/>
+    </errd>
     <user>
       <var name="SERVICES" value="%SERVICES%"/>
     </user>

@@ -23,18 +23,21 @@
         <group name="FarmProto">
           <!-- on_addr keeps a client on its server, on_port shares out its connections too. -->
           <rule port="%PORT%" proto="tcp" filter="on_addr"/>
+          <!-- For /safekit/mosaic.html, the page that shows which node answers. -->
+          <rule port="9010" proto="tcp" filter="on_port"/>
         </group>
       </loadbalancing_list>
     </vip>
+    <!-- With stopstart, the other nodes take this node's clients until nginx runs again. -->
     <errd polltimer="5s">
-      <proc name="nginx" argregex="master process .* -c %CONFIGURATION% " class="both" action="restart"/>
+      <proc name="nginx" argregex="master process .* -c %CONFIGURATION% " class="both" action="stopstart"/>
     </errd>
     <!-- An answer that takes longer is cut off when nginx is stopped. -->
     <user nicestoptimeout="30s">
       <var name="CONFIGURATION" value="%CONFIGURATION%"/>
     </user>
     <check>
-      <tcp ident="nginx" when="both" action="restart">
+      <tcp ident="nginx" when="both" action="stopstart">
         <to addr="localhost" port="%PORT%"/>
       </tcp>
     </check>

@@ -23,6 +23,10 @@
     <rfs>
       <replicated dir="%DIRECTORY%"/>
     </rfs>
+    <errd polltimer="5s">
+      <proc name="notes" nameregex="^java$" argregex="safekit\.node\.notes\.Main .* %PORT%$"
+            class="prim" action="restart"/>
+    </errd>
     <user>
       <var name="NOTES_DIRECTORY" value="%DIRECTORY%"/>
       <var name="NOTES_PORT" value="%PORT%"/>

@@ -28,6 +28,18 @@ class ReportedProblemTest {
     }
 
     @Test
+    void a_farm_is_down_only_when_its_application_runs_on_no_node() {
+        var up = Condition.running(new DisplayState(ModuleState.UP, Substate.Ready), Condition.Copy.NONE, -1, "");
+        var farm = List.of(new Member.ConfiguredModule("db", Mode.FARM, up));
+        var stopped = List.of(problem(Level.ATTENTION, "down on {node}", Impact.NOT_SERVING));
+        var first = new Member("node1", "", farm, stopped);
+        var one = List.of(first, new Member("node2", "", farm));
+        var all = List.of(first, new Member("node2", "", farm, stopped));
+        assertThat(Judgement.of("node1", one, List.of()).exitCode()).isEqualTo(1);
+        assertThat(Judgement.of("node1", all, List.of()).exitCode()).isEqualTo(4);
+    }
+
+    @Test
     void data_that_is_not_replicated_is_not_safe() {
         var hangs = problem(Level.ATTENTION, "writes hang on {node}", Impact.NOT_REPLICATED);
         StatusReport.Line line = status(List.of(), List.of(hangs)).modules().getFirst();

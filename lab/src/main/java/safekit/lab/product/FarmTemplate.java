@@ -28,6 +28,8 @@ public final class FarmTemplate {
     private static final String FARM = "<farm>";
     private static final String ADDRESS = "10.1.0.126";
     private static final String PORT = "value=\"80\"";
+    private static final String SERVICES = "service1, service2";
+    private static final String MOSAIC = "<rule port=\"9010\" proto=\"tcp\" filter=\"on_port\"/>";
 
     /** A script that does nothing, because the application runs already. */
     private static final String NOTHING = "#!/bin/sh\nexit 0\n";
@@ -36,14 +38,14 @@ public final class FarmTemplate {
 
     /**
      * The userconfig.xml of a farm that shares out its clients by their address. The counts in it
-     * are the defaults.
+     * are the defaults. It has no services, and no rule for another port.
      *
      * @param address of the service
      * @param port of the service, TCP
      */
     public static String userconfig(String address, int port) {
         String text = text();
-        for (String place : List.of(FARM, ADDRESS, PORT)) {
+        for (String place : List.of(FARM, ADDRESS, PORT, SERVICES, MOSAIC)) {
             if (!text.contains(place)) {
                 throw new IllegalStateException("farm.safe has no " + place + ":\n" + text);
             }
@@ -55,7 +57,7 @@ public final class FarmTemplate {
                                 LEADER_SILENCE.dividedBy(PULSE),
                                 SILENCE.dividedBy(PULSE));
         return text.replace(FARM, counts)
-                .replace(ADDRESS, address)
+                .replace(SERVICES, "").replace(MOSAIC, "").replace(ADDRESS, address)
                 .replace(PORT, "value=\"" + port + "\"");
     }
 

@@ -195,7 +195,7 @@ class ApplicationTemplatesTest extends OnServers {
         first.host().kill(master);
         first.logged(
                 "Process nginx not running",
-                "Action restart called by errd",
+                "Action stopstart called by errd",
                 "Local state UP Ready");
         assertThat(master(first)).isNotEqualTo(master);
         allAnswer();

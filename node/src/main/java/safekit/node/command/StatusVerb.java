@@ -139,6 +139,8 @@ public final class StatusVerb {
     private String said(String module) {
         var text = new StringBuilder();
         try {
+            // The process looks at the application first. One that is still starting refuses that.
+            int _ = questions.ask(module, Request.of("safeadmin", "refresh"), _ -> {});
             int _ =
                     questions.ask(
                             module,

@@ -93,7 +93,7 @@ final class ModuleParts {
                         new FromCheckers(),
                         loop::post);
         processes =
-                new MonitoredProcesses(home, config.errd(), scripts, journal, board, loop::post);
+                new MonitoredProcesses(home, config, problems, scripts, journal, board, loop::post);
         windows = new ScriptWindows(this::show, new VirtualHostMarks(home, config), application);
         tasks = new TaskRunner(scripts, done, this::updateEnded);
     }
@@ -249,7 +249,7 @@ final class ModuleParts {
         }
         scripts.reconfigure(config.user());
         checkers.reconfigure(config.checkers());
-        processes.reconfigure(config.errd());
+        processes.reconfigure(config);
         windows.show();
         updateSoon();
         return config;

@@ -1,5 +1,9 @@
 package safekit.node.module;
 
+import safekit.core.config.module.ModuleConfig;
+import safekit.node.errd.ApplicationCheck;
+import safekit.node.errd.Systemctl;
+import safekit.node.problem.ProblemBoard;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -32,6 +36,7 @@ import safekit.node.script.Scripts;
  */
 final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable {
     private final ProcessMonitor monitor;
+    private final ApplicationCheck check;
     private final ModuleHome home;
     private final Scripts scripts;
     private final Journal journal;
@@ -47,14 +52,11 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
     /** An order that a failure asks for, and its cause. */
     private record Due(Order order, long cause) {}
 
-    /**
-     * Monitors nothing before a class is active.
-     *
-     * @param errd null when the configuration has none
-     */
+    /** Monitors nothing before a class is active. */
     MonitoredProcesses(
             ModuleHome home,
-            @Nullable Errd errd,
+            ModuleConfig config,
+            ProblemBoard problems,
             Scripts scripts,
             Journal journal,
             ResourceBoard board,
@@ -64,7 +66,13 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
         this.journal = journal;
         this.board = board;
         this.deciding = deciding;
-        monitor = new ProcessMonitor(errd == null ? Errd.NOTHING : errd, this, deciding);
+        monitor = new ProcessMonitor(errd(config), this, deciding);
+        check = new ApplicationCheck(home.name(), config, problems, Systemctl.SYSTEM);
+    }
+
+    private static Errd errd(ModuleConfig config) {
+        Errd errd = config.errd();
+        return errd == null ? Errd.NOTHING : errd;
     }
 
     /**
@@ -72,8 +80,9 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
      * not monitored any more. Its result still counts, because it may have left the application
      * half started.
      */
-    void reconfigure(@Nullable Errd errd) {
-        monitor.reconfigure(errd == null ? Errd.NOTHING : errd);
+    void reconfigure(ModuleConfig config) {
+        check.reconfigure(config);
+        monitor.reconfigure(errd(config));
     }
 
     /** Gives all resources the value init, before the first script. */
@@ -125,6 +134,9 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
 
     private void show() {
         monitor.show(name -> on ? classes.number(name, windows) : 0);
+        check.expect(
+                name -> windows.number(name) != 0 || classes.number(name, windows) != 0,
+                name -> on && acting && classes.number(name, windows) != 0);
     }
 
     /** Describes each monitored element in a line. */
@@ -159,7 +171,7 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
     public void failed(MonitoredProcess process, int running, boolean again) {
         String name = process.name();
         boolean idle = again && process.action().equals("noaction");
-        if (idle || !acting || handlers.contains(name)) {
+        if (idle || !acting || handlers.contains(name) || check.awaitsStart(process)) {
             return;
         }
         Message missing =

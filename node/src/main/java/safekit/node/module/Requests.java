@@ -60,6 +60,10 @@ final class Requests {
 
     /** Answers a request. Waits for the thread that decides, but not for ever. */
     Answer answer(List<String> words) {
+        if (words.equals(List.of("refresh"))) {
+            parts.problems().refresh();
+            return Answer.ok("");
+        }
         return words.equals(List.of("config")) ? config() : decided(answer -> act(words, answer));
     }
 

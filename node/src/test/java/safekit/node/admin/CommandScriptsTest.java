@@ -128,6 +128,7 @@ class CommandScriptsTest {
         Files.writeString(
                 file,
                 Files.readString(file)
+                        .replaceAll("(?s)<errd .*</errd>", "")
                         .replace(
                                 "</service>",
                                 """
@@ -157,7 +158,7 @@ class CommandScriptsTest {
             script(name, "echo " + name + "; exit 1\n");
         }
         Path file = mirror.userconfig();
-        Files.writeString(file, Files.readString(file).replaceAll("(?s)<user>.*</user>", ""));
+        Files.writeString(file, Files.readString(file).replaceAll("(?s)<errd .*</user>", ""));
         assertThat(told("config")).isEmpty();
         assertThat(told("confcheck")).isEmpty();
         assertThat(told("state", "verbose=on")).doesNotContain("\nstate\n");

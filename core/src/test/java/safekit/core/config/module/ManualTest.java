@@ -66,7 +66,7 @@ class ManualTest {
             </rfs>
             <user><var name="V" value="1"/></user>
             <vhost><virtualhostname name="h" envfile="f"/></vhost>
-            <errd><proc name="p" class="prim"/></errd>
+            <errd><proc name="p" class="prim"/><services names="s" class="prim"/></errd>
             <check>
               <tcp ident="t" when="prim"><to addr="10.0.0.7" port="80"/></tcp>
               <ping ident="p"><to addr="10.0.0.7"/></ping>
@@ -222,7 +222,7 @@ class ManualTest {
         int heart = ModulePorts.heartbeat(1) - 1;
         int step = ModulePorts.farm(2) - ModulePorts.farm(1);
         int farm = ModulePorts.farm(1) - step;
-        return Map.of(
+        var derived = new HashMap<>(Map.of(
                 "heart@port",
                 heart + " + *n*",
                 "farm@port",
@@ -242,6 +242,9 @@ class ManualTest {
                 "rfs@ruzone_blocksize",
                 String.valueOf(sizes.zoneBytes()),
                 "module@ident",
-                "*name*_*address*");
+                "*name*_*address*"));
+        // The complete configuration has a <proc> for each of these services.
+        derived.put("services@action", requireNonNull(config.errd()).processes().getLast().action());
+        return derived;
     }
 }

@@ -83,6 +83,7 @@ public final class ScriptReader {
         ElementReader reader = new ElementReader(element, findings);
         List<MonitoredProcess> processes = new ArrayList<>();
         reader.children("proc").forEach(each -> processes.add(process(each)));
+        reader.children("services").forEach(each -> services(each, processes));
         Errd errd =
                 new Errd(
                         reader.duration("polltimer", DurationUnit.SECOND, 30),
@@ -90,6 +91,24 @@ public final class ScriptReader {
                         reader.source());
         reader.finish();
         return errd;
+    }
+
+    /** Adds a monitored service for each name that has no {@code <proc>} of its own. */
+    private void services(XmlElement element, List<MonitoredProcess> processes) {
+        ElementReader reader = new ElementReader(element, findings);
+        if (!reader.has("names")) {
+            reader.required("names");
+        }
+        List<String> names = words(reader.text("names", ""));
+        String activationClass = reader.required("class");
+        String action = reader.text("action", "stopstart");
+        reader.finish();
+        action(reader, MonitoredProcess.ofService("", action, activationClass, reader.source()));
+        for (String name : names) {
+            if (processes.stream().noneMatch(each -> each.isService(name))) {
+                processes.add(MonitoredProcess.ofService(name, action, activationClass, reader.source()));
+            }
+        }
     }
 
     private MonitoredProcess process(XmlElement element) {
