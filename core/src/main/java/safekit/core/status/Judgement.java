@@ -177,8 +177,17 @@ public final class Judgement {
             }
             interrupted |= member.reports(line.module(), ReportedProblem.Impact.NOT_REPLICATED);
         }
-        if (line.mode() != Mode.MIRROR && serving.isEmpty() && !line.serving().isEmpty() && line.known()) {
-            matters.add(new Matter(Matter.Level.DOWN, line.module(), "the application is not running on any node", "", List.of()));
+        if (line.mode() != Mode.MIRROR
+                && serving.isEmpty()
+                && !line.serving().isEmpty()
+                && line.known()) {
+            matters.add(
+                    new Matter(
+                            Matter.Level.DOWN,
+                            line.module(),
+                            "the application is not running on any node",
+                            "",
+                            List.of()));
         }
         String data = interrupted && line.safe() ? "not safe" : line.data();
         return new StatusReport.Line(

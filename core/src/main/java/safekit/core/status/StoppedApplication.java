@@ -42,7 +42,8 @@ public record StoppedApplication(
         var steps = new ArrayList<Matter.Step>();
         if (!unit.isEmpty() && monitoring != Monitoring.NOT_STARTED_YET) {
             String quoted = unit.matches("[\\w:.@-]+") ? unit : quoted(unit);
-            steps.add(new Matter.Step("to see why", "", "journalctl --no-pager -n 30 -u " + quoted));
+            steps.add(
+                    new Matter.Step("to see why", "", "journalctl --no-pager -n 30 -u " + quoted));
         }
         if (!reacts()) {
             steps.add(new Matter.Step("", "", "safekit restart -m " + module));

@@ -29,7 +29,12 @@ class ReportedProblemTest {
 
     @Test
     void a_farm_is_down_only_when_its_application_runs_on_no_node() {
-        var up = Condition.running(new DisplayState(ModuleState.UP, Substate.Ready), Condition.Copy.NONE, -1, "");
+        var up =
+                Condition.running(
+                        new DisplayState(ModuleState.UP, Substate.Ready),
+                        Condition.Copy.NONE,
+                        -1,
+                        "");
         var farm = List.of(new Member.ConfiguredModule("db", Mode.FARM, up));
         var stopped = List.of(problem(Level.ATTENTION, "down on {node}", Impact.NOT_SERVING));
         var first = new Member("node1", "", farm, stopped);

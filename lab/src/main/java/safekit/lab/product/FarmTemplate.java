@@ -57,7 +57,9 @@ public final class FarmTemplate {
                                 LEADER_SILENCE.dividedBy(PULSE),
                                 SILENCE.dividedBy(PULSE));
         return text.replace(FARM, counts)
-                .replace(SERVICES, "").replace(MOSAIC, "").replace(ADDRESS, address)
+                .replace(SERVICES, "")
+                .replace(MOSAIC, "")
+                .replace(ADDRESS, address)
                 .replace(PORT, "value=\"" + port + "\"");
     }
 

@@ -23,7 +23,7 @@ class StoppedServiceTest extends OnServers {
                             "sed -i 's/10.1.0.126/%s/' safekit/modules/farm/conf/userconfig.xml"
                                     .formatted(servers.virtualAddress()))
                     .orThrow();
-            node.prepareModule("config").orThrow();
+            node.order("config");
         }
     }
 
@@ -42,10 +42,13 @@ class StoppedServiceTest extends OnServers {
         mosaicIsAnsweredBy("node1", "node2");
 
         node2.order("errd", "off");
-        node2.sh("systemctl kill service1 && printf '#!/bin/false\\n' >commands/service1").orThrow();
+        node2.sh("systemctl kill service1 && printf '#!/bin/false\\n' >commands/service1")
+                .orThrow();
         assertThat(node2.safekit("status").out()).contains(problem).doesNotContain("All is well.");
         Await.until(
-                "node1 reports it", PROGRESS, () -> node1.safekit("status").out().contains(problem));
+                "node1 reports it",
+                PROGRESS,
+                () -> node1.safekit("status").out().contains(problem));
 
         node2.order("errd", "on");
         node2.logged("Service service1 not running", "Action stopstart called by errd");

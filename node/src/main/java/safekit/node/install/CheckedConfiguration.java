@@ -76,6 +76,7 @@ record CheckedConfiguration(@Nullable ModuleConfig usable, List<Finding> finding
         Path scripts = module.current().resolve("bin");
         findings.addAll(scripts(file, config, scripts));
         findings.addAll(Requirements.scripts(file, config, scripts));
+        findings.addAll(new ScriptFormats(scripts, config).check(file));
         findings.addAll(Executables.check(file, config, scripts));
         List<LocalAddress> own = ownAddresses(context.otherModules());
         Parsed<ModuleConfig> complete =

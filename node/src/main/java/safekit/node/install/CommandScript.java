@@ -63,12 +63,20 @@ public final class CommandScript {
                     new Script(
                             executable,
                             arguments,
-                            Scripts.environment(module, user),
+                            Scripts.resolvedEnvironment(module, user, answer::error),
                             directory,
                             new ScriptOutput.ToFile(output, LONGEST_OUTPUT),
                             TIMEOUT,
                             GRACE);
-            return code(name, end(script, output, answer), answer);
+            int code = code(name, end(script, output, answer), answer);
+            if (code != 0 && config != null) {
+                for (ScriptFormats.Defect defect :
+                        new ScriptFormats(directory, config).of(executable)) {
+                    answer.error(
+                            "Error: %s\n    hint: %s".formatted(defect.what(), defect.remedy()));
+                }
+            }
+            return code;
         } finally {
             Files.deleteIfExists(output);
         }

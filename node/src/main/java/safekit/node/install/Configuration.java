@@ -15,6 +15,7 @@ import safekit.core.config.xml.XmlBytes;
 import safekit.node.cluster.Cluster;
 import safekit.node.disk.DurableFile;
 import safekit.node.disk.FileTree;
+import safekit.node.errd.Systemctl;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Answer;
@@ -77,12 +78,13 @@ public final class Configuration {
         script(module, module.current().resolve("bin"), "config", before, answer);
         ModuleConfig config = checked(module, cluster, environment, answer);
         user.admit(module, config);
+        ModuleConfig former = modules.readable(name);
         ActiveTree tree = new ActiveTree(module);
         Path draft = tree.draft();
         FileTree.copy(module.current().resolve("conf"), draft.resolve("conf"));
         FileTree.copy(module.current().resolve("bin"), draft.resolve("bin"));
         VirtualHosts.write(home, module, config, draft.resolve("bin"));
-        Wrappers.write(module, config, draft.resolve("bin"));
+        Wrappers.write(module, config, draft.resolve("bin"), answer::error);
         DurableFile.write(draft.resolve("conf/safeconf.xml"), ModuleXml.print(config));
         // The values in userconfig.xml can be passwords.
         FileTree.copyAccess(module.userconfig(), draft.resolve("conf/safeconf.xml"));
@@ -103,6 +105,9 @@ public final class Configuration {
             if (user.equals(User.NOBODY)) {
                 tree.forget();
             }
+        }
+        if (!user.equals(User.NOBODY)) {
+            ServiceNotices.changed(name, former, config).forEach(answer::line);
         }
     }
 
@@ -148,6 +153,7 @@ public final class Configuration {
         }
         FileTree.delete(module.active());
         new ActiveTree(module).forget();
+        ServiceNotices.leftDisabled(Systemctl.SYSTEM, config).forEach(answer::line);
     }
 
     /**

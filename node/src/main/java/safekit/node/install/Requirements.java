@@ -41,7 +41,11 @@ public final class Requirements {
         for (Finding finding : scripts(file, config, module.userBin())) {
             return "%s (%s)".formatted(finding.what(), finding.howToCorrect());
         }
-        return "";
+        ScriptFormats.Defect defect = new ScriptFormats(module.userBin(), config).ofStartScripts();
+        return defect == null
+                ? ""
+                : "%s (safekit config -m %s says how to correct it)"
+                        .formatted(defect.what(), module.name());
     }
 
     /**

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import safekit.core.base.ModuleState;
 import safekit.core.config.module.ModuleConfig;
@@ -23,16 +25,21 @@ final class Wrappers {
     private final ModuleHome module;
     private final ModuleConfig config;
     private final Path scripts;
+    private final Map<String, String> environment;
 
-    private Wrappers(ModuleHome module, ModuleConfig config, Path scripts) {
+    private Wrappers(
+            ModuleHome module, ModuleConfig config, Path scripts, Consumer<String> warnings) {
         this.module = module;
         this.config = config;
         this.scripts = scripts;
+        environment = Scripts.resolvedEnvironment(module, config.user(), warnings);
     }
 
     /** Writes both beside the scripts of the configuration to come. */
-    static void write(ModuleHome module, ModuleConfig config, Path scripts) throws IOException {
-        var wrappers = new Wrappers(module, config, scripts);
+    static void write(
+            ModuleHome module, ModuleConfig config, Path scripts, Consumer<String> warnings)
+            throws IOException {
+        var wrappers = new Wrappers(module, config, scripts, warnings);
         wrappers.write("start", wrappers.start());
         wrappers.write("stop", wrappers.stop());
     }
@@ -89,7 +96,7 @@ final class Wrappers {
     /** The first lines of both scripts: the environment, and a check that the module is stopped. */
     private String beginning() {
         String variables =
-                Scripts.environment(module, config.user()).entrySet().stream()
+                environment.entrySet().stream()
                         .map(
                                 each ->
                                         "export "
@@ -145,7 +152,7 @@ final class Wrappers {
                         .formatted(script.getFileName(), now, next, action);
     }
 
-    private static String quoted(String text) {
+    static String quoted(String text) {
         return "'" + text.replace("'", "'\\''") + "'";
     }
 }

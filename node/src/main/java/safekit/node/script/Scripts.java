@@ -28,6 +28,7 @@ import safekit.linux.process.Script;
 import safekit.linux.process.ScriptEnd;
 import safekit.linux.process.ScriptOutput;
 import safekit.linux.process.ScriptRunner;
+import safekit.node.errd.Systemctl;
 import safekit.node.home.ModuleHome;
 import safekit.node.store.Dates;
 
@@ -43,6 +44,7 @@ public final class Scripts {
     private final ModuleHome home;
     private final Consumer<LogLine> log;
     private final LeftScript noted;
+    private final ScriptServices services;
     private volatile Means means;
     private volatile @Nullable RunningScript running;
 
@@ -57,6 +59,11 @@ public final class Scripts {
         this.log = log;
         means = new Means(user, environment(home, user));
         noted = LeftScript.of(home);
+        services =
+                new ScriptServices(
+                        home.userVar(),
+                        Systemctl.SYSTEM,
+                        text -> log.accept(Message.PRINT_EVENT.line(text).from("heart")));
     }
 
     /**
@@ -67,7 +74,7 @@ public final class Scripts {
     }
 
     /** The environment variables of scripts beside those of the daemon. */
-    public static Map<String, String> environment(ModuleHome home, @Nullable User user) {
+    private static Map<String, String> environment(ModuleHome home, @Nullable User user) {
         var all = new TreeMap<String, String>();
         if (user != null) {
             user.variables().forEach(variable -> all.put(variable.name(), variable.value()));
@@ -80,6 +87,13 @@ public final class Scripts {
         all.put("SAFEVAR", home.home().var().toString());
         all.put("SAFEUSERVAR", home.userVar().toString());
         return all;
+    }
+
+    /** The {@link #environment} for scripts that run outside a module's transitions. */
+    public static Map<String, String> resolvedEnvironment(
+            ModuleHome home, @Nullable User user, Consumer<String> warnings) {
+        return new ScriptServices(home.userVar(), Systemctl.SYSTEM, warnings)
+                .resolved(environment(home, user));
     }
 
     /**
@@ -112,13 +126,15 @@ public final class Scripts {
         var script =
                 new Script(
                         file,
-                        call.arguments(),
-                        now.environment(),
+                        services.arguments(call),
+                        services.before(call, now.environment()),
                         home.userBin(),
                         output,
                         limit,
                         GRACE);
-        return ended(call, limit, await(script));
+        ScriptEnd end = await(script);
+        services.after(call);
+        return ended(call, limit, end);
     }
 
     /** How to run the program of a custom checker. Any thread may call it. */

@@ -38,7 +38,8 @@ class ApplicationCheckTest {
 
     private static ModuleConfig config(String services, String errd) {
         String xml =
-                "<safe><macro name='S' value='%s'/><service mode='light'>%s".formatted(services, errd)
+                "<safe><macro name='S' value='%s'/><service mode='light'>%s"
+                                .formatted(services, errd)
                         + "<user><var name='SERVICES' value='%S%'/></user></service></safe>";
         return ModuleReader.read("userconfig.xml", xml, Map.of()).usable();
     }

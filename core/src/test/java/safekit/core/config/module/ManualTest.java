@@ -222,29 +222,32 @@ class ManualTest {
         int heart = ModulePorts.heartbeat(1) - 1;
         int step = ModulePorts.farm(2) - ModulePorts.farm(1);
         int farm = ModulePorts.farm(1) - step;
-        var derived = new HashMap<>(Map.of(
-                "heart@port",
-                heart + " + *n*",
-                "farm@port",
-                farm + " + " + step + "*n*",
-                "heartbeat@ident",
-                "that of `name`",
-                "heartbeat@pulse",
-                "that of `<heart>`",
-                "heartbeat@timeout",
-                "that of `<heart>`",
-                "vip@scriptcontrol",
-                scripts ? "on" : "off",
-                "rfs@packetsize",
-                String.valueOf(sizes.packetBytes()),
-                "rfs@reipacketsize",
-                String.valueOf(sizes.reintegrationBytes()),
-                "rfs@ruzone_blocksize",
-                String.valueOf(sizes.zoneBytes()),
-                "module@ident",
-                "*name*_*address*"));
+        var derived =
+                new HashMap<>(
+                        Map.of(
+                                "heart@port",
+                                heart + " + *n*",
+                                "farm@port",
+                                farm + " + " + step + "*n*",
+                                "heartbeat@ident",
+                                "that of `name`",
+                                "heartbeat@pulse",
+                                "that of `<heart>`",
+                                "heartbeat@timeout",
+                                "that of `<heart>`",
+                                "vip@scriptcontrol",
+                                scripts ? "on" : "off",
+                                "rfs@packetsize",
+                                String.valueOf(sizes.packetBytes()),
+                                "rfs@reipacketsize",
+                                String.valueOf(sizes.reintegrationBytes()),
+                                "rfs@ruzone_blocksize",
+                                String.valueOf(sizes.zoneBytes()),
+                                "module@ident",
+                                "*name*_*address*"));
         // The complete configuration has a <proc> for each of these services.
-        derived.put("services@action", requireNonNull(config.errd()).processes().getLast().action());
+        derived.put(
+                "services@action", requireNonNull(config.errd()).processes().getLast().action());
         return derived;
     }
 }

@@ -29,13 +29,18 @@ public record MonitoredProcess(
     }
 
     /** A systemd service that must run, with the defaults of {@code <proc>}. */
-    public static MonitoredProcess ofService(String name, String action, String activationClass, Source source) {
-        return new MonitoredProcess(name, true, "", "", 1, -1, action, List.of(), activationClass, 0, source);
+    public static MonitoredProcess ofService(
+            String name, String action, String activationClass, Source source) {
+        return new MonitoredProcess(
+                name, true, "", "", 1, -1, action, List.of(), activationClass, 0, source);
     }
 
     /** Whether this is the service of that name, with or without the suffix {@code .service}. */
     public boolean isService(String other) {
-        return service && (name.equals(other) || name.equals(other + ".service") || other.equals(name + ".service"));
+        return service
+                && (name.equals(other)
+                        || name.equals(other + ".service")
+                        || other.equals(name + ".service"));
     }
 
     /** Whether the action is a program of the user. */

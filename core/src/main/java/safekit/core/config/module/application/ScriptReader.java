@@ -106,7 +106,8 @@ public final class ScriptReader {
         action(reader, MonitoredProcess.ofService("", action, activationClass, reader.source()));
         for (String name : names) {
             if (processes.stream().noneMatch(each -> each.isService(name))) {
-                processes.add(MonitoredProcess.ofService(name, action, activationClass, reader.source()));
+                processes.add(
+                        MonitoredProcess.ofService(name, action, activationClass, reader.source()));
             }
         }
     }

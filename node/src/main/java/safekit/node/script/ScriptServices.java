@@ -1,0 +1,166 @@
+package safekit.node.script;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import safekit.core.config.module.application.ScriptReader;
+import safekit.core.script.Family;
+import safekit.core.script.ScriptCall;
+import safekit.node.errd.ModuleServices;
+import safekit.node.errd.ResolvedService;
+import safekit.node.errd.ShutdownOrder;
+import safekit.node.errd.Systemctl;
+
+/**
+ * Decides which services a script finds in SERVICES. Aliases are replaced by real names, and a stop
+ * script also gets the services that its start script got, even if the configuration has dropped
+ * them since. This is done here and not in the templates, so that it holds for the scripts of
+ * existing modules too. A failure is logged and never keeps a script from running.
+ *
+ * <p>Only the thread that runs the scripts may use an instance.
+ */
+public final class ScriptServices {
+    private static final String SELECTION = "-Services";
+
+    private final Path directory;
+    private final Systemctl systemctl;
+    private final Consumer<String> log;
+
+    /** What each start script got. A file has a copy, for the cleanup after a crash. */
+    private final Map<Family, List<String>> started = new EnumMap<>(Family.class);
+
+    /**
+     * @param directory SAFEUSERVAR
+     */
+    public ScriptServices(Path directory, Systemctl systemctl, Consumer<String> log) {
+        this.directory = directory;
+        this.systemctl = systemctl;
+        this.log = log;
+    }
+
+    /** This environment with real names instead of aliases. */
+    public Map<String, String> resolved(Map<String, String> environment) {
+        return with(environment, realNames(listed(environment)));
+    }
+
+    /** The arguments of a script, with real names instead of aliases after {@code -Services}. */
+    List<String> arguments(ScriptCall call) {
+        var arguments = new ArrayList<>(call.arguments());
+        if (call.extra().contains(SELECTION)) {
+            List<String> names = realNames(ScriptReader.words(arguments.removeLast()));
+            arguments.add(String.join(", ", names));
+        }
+        return arguments;
+    }
+
+    /** Prepares for a script that is about to run, and returns its environment. */
+    Map<String, String> before(ScriptCall call, Map<String, String> environment) {
+        List<String> names = realNames(listed(environment));
+        for (Family family : Family.values()) {
+            if (call.name().equals("prestart")) {
+                record(family, List.of()); // It may be left from before a reboot.
+            } else if (call.name().equals(family.start())) {
+                record(
+                        family,
+                        call.extra().contains(SELECTION) ? withStarted(family, names) : names);
+            } else if (call.name().equals(family.stop())) {
+                names = withStarted(family, names);
+                release(names);
+            }
+        }
+        return with(environment, names);
+    }
+
+    /** Notes that a script has ended. After a forced stop of all services, none is left. */
+    void after(ScriptCall call) {
+        for (Family family : Family.values()) {
+            if (call.name().equals(family.stop()) && call.forced() && call.extra().isEmpty()) {
+                record(family, List.of());
+            }
+        }
+    }
+
+    private static List<String> listed(Map<String, String> environment) {
+        return ScriptReader.words(environment.getOrDefault(ModuleServices.VARIABLE, ""));
+    }
+
+    /** The administrator's text stays as it is unless the list differs. */
+    private static Map<String, String> with(Map<String, String> environment, List<String> names) {
+        List<String> listed = listed(environment);
+        if (names.equals(listed)) {
+            return environment;
+        }
+        String text = environment.getOrDefault(ModuleServices.VARIABLE, "");
+        String separator = listed.size() > 1 && !text.contains(",") ? " " : ", ";
+        var changed = new TreeMap<>(environment);
+        changed.put(ModuleServices.VARIABLE, String.join(separator, names));
+        return changed;
+    }
+
+    private List<String> realNames(List<String> names) {
+        if (names.isEmpty() || !systemctl.isBooted()) {
+            return names;
+        }
+        try {
+            var real = new ArrayList<String>();
+            for (String name : names) {
+                real.add(ResolvedService.of(systemctl, name).realName());
+            }
+            return real;
+        } catch (IOException failure) {
+            log.accept("aliases in SERVICES cannot be resolved: " + failure.getMessage());
+            return names;
+        }
+    }
+
+    private void release(List<String> names) {
+        try {
+            if (!names.isEmpty() && systemctl.isBooted()) {
+                ShutdownOrder.release(systemctl, names);
+            }
+        } catch (IOException failure) {
+            log.accept("the stop order of the services cannot be checked: " + failure.getMessage());
+        }
+    }
+
+    /** The services that were started, in that order, followed by the other ones of this list. */
+    private List<String> withStarted(Family family, List<String> names) {
+        var all = new LinkedHashSet<>(started.computeIfAbsent(family, this::read));
+        all.addAll(names);
+        return List.copyOf(all);
+    }
+
+    private List<String> read(Family family) {
+        try {
+            return Files.exists(file(family)) ? Files.readAllLines(file(family)) : List.of();
+        } catch (IOException failure) {
+            log.accept("the list of started services cannot be read: " + failure);
+            return List.of();
+        }
+    }
+
+    /** The file is not synced: after a power failure none of the services runs any more. */
+    private void record(Family family, List<String> names) {
+        started.put(family, names);
+        try {
+            if (!names.isEmpty()) {
+                Files.write(file(family), names);
+            } else if (Files.exists(file(family))) {
+                Files.delete(file(family));
+            }
+        } catch (IOException failure) {
+            log.accept("the list of started services cannot be stored: " + failure);
+        }
+    }
+
+    private Path file(Family family) {
+        return directory.resolve("started_services." + family);
+    }
+}
