@@ -47,17 +47,25 @@ class HostSettingsTest extends OnTwoNodes {
 
     @Test
     @Tag("slow")
-    void logs_work_when_safevar_is_mounted_noexec() {
+    void logs_and_vhost_work_when_safevar_is_mounted_noexec() {
         pair.bothStopped();
         node1.endDaemon();
         node1.sh("mount --bind var var && mount -o remount,bind,noexec var").orThrow();
         node1.boot();
         node1.order("printe", "still logged").logged("still logged");
+        String vhost = "<vhost><virtualhostname name=\"v\" envfile=\"vhostenv\"/></vhost>";
+        node1.sh(
+                        "sed -i 's,</service>,%s&,' safekit/modules/notes/conf/userconfig.xml"
+                                .formatted(vhost))
+                .orThrow();
         node1.order("config");
+        Outcome preloaded = node1.sh(". safekit/private/modules/notes/bin/vhostenv && /bin/true");
+        assertThat(preloaded.orThrow().err()).as("the library of <vhost> loads").isEmpty();
         assertThat(node1.safekit("cmdlog").out()).contains("config -m notes");
         node1.endDaemon();
         node1.sh("umount -l var").orThrow();
         node1.boot();
+        pair.configure(NotesModule.quick());
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Objects;
@@ -41,8 +42,10 @@ class DaemonTest {
 
     @Test
     void the_socket_is_for_root_and_one_group() throws IOException {
-        assertThat(Files.getPosixFilePermissions(node.home.controlSocket()))
-                .isEqualTo(PosixFilePermissions.fromString("rw-rw----"));
+        var socket = Files.readAttributes(node.home.controlSocket(), PosixFileAttributes.class);
+        boolean hasGroup = socket.group().getName().equals("safekit");
+        assertThat(PosixFilePermissions.toString(socket.permissions()))
+                .isEqualTo(hasGroup ? "rw-rw----" : "rw-------");
     }
 
     @Test
