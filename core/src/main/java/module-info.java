@@ -30,6 +30,7 @@ module safekit.core {
     exports safekit.core.farm;
     exports safekit.core.generation;
     exports safekit.core.init;
+    exports safekit.core.health;
     exports safekit.core.light;
     exports safekit.core.link;
     exports safekit.core.local;

@@ -1,0 +1,74 @@
+package safekit.core.health;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import safekit.core.health.CheckResult.Check;
+
+/** The outcome of one health check of a module, and the facts on which it is based. */
+public record ModuleHealth(String module, List<NodeFacts> nodes, List<CheckResult> results) {
+    /** Status already reports unreachable nodes and module states, from more recent data. */
+    private static final Set<Check> KNOWN_TO_STATUS = Set.of(Check.NODES, Check.REPLICATION);
+
+    public ModuleHealth {
+        nodes = List.copyOf(nodes);
+        results = List.copyOf(results);
+    }
+
+    /**
+     * The errors that {@code safekit status} reports after this check. An earlier error stays open
+     * as long as the facts are missing that could show it to be fixed.
+     */
+    public List<CheckResult> openErrors(List<CheckResult> earlier) {
+        var open = new ArrayList<CheckResult>();
+        for (CheckResult result : results) {
+            if (result.level() == CheckResult.Level.ERROR
+                    && !KNOWN_TO_STATUS.contains(result.check())) {
+                open.add(result);
+            }
+        }
+        List<CheckResult> found = List.copyOf(open);
+        for (CheckResult error : earlier) {
+            boolean replaced =
+                    found.stream()
+                            .anyMatch(
+                                    each ->
+                                            each.check() == error.check()
+                                                    && each.node().equals(error.node()));
+            if (!replaced && !wasRepeated(error)) {
+                open.add(error);
+            }
+        }
+        return open;
+    }
+
+    private boolean wasRepeated(CheckResult error) {
+        List<Fact.Topic> topics =
+                switch (error.check()) {
+                    case OWNERS -> List.of(Fact.Topic.OWNERS, Fact.Topic.ACCOUNTS);
+                    case SERVICES -> List.of(Fact.Topic.SERVICES);
+                    case REQUIREMENTS -> List.of(Fact.Topic.REQUIREMENTS);
+                    default -> List.of(Fact.Topic.VOLUMES);
+                };
+        // Owners are compared between nodes; the other errors are visible on their own node.
+        return nodes.stream()
+                .filter(node -> error.check() == Check.OWNERS || node.node().equals(error.node()))
+                .allMatch(node -> topics.stream().allMatch(node::has));
+    }
+
+    /** Whether a timeout prevented the comparison of the owners, so that it should be repeated. */
+    public boolean ownersTimedOut() {
+        return nodes.stream()
+                .flatMap(node -> node.facts().stream())
+                .anyMatch(
+                        fact ->
+                                switch (fact) {
+                                    case Fact.NoAnswer none -> none.cause() == Fact.Cause.TIMEOUT;
+                                    case Fact.Gap(var topic, var _, var timedOut) ->
+                                            timedOut
+                                                    && (topic == Fact.Topic.OWNERS
+                                                            || topic == Fact.Topic.ACCOUNTS);
+                                    default -> false;
+                                });
+    }
+}

@@ -1,0 +1,197 @@
+package safekit.core.health;
+
+import static safekit.core.health.CheckResult.step;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import safekit.core.health.CheckResult.Check;
+import safekit.core.health.Fact.Account;
+import safekit.core.health.Fact.Kind;
+
+/**
+ * Compares the ids of the users and groups that own replicated files. Files are replicated with
+ * numeric ids, so each name must have the same id on both nodes.
+ */
+final class OwnerChecks {
+    /** systemd allocates these ids when a service starts, and adjusts the files itself. */
+    private static final long FIRST_DYNAMIC_ID = 61_184;
+
+    private static final long LAST_DYNAMIC_ID = 65_519;
+
+    private final NodeFacts reference;
+    private final NodeFacts standby;
+
+    private OwnerChecks(NodeFacts reference, NodeFacts standby) {
+        this.reference = reference;
+        this.standby = standby;
+    }
+
+    static List<CheckResult> compare(
+            CheckedModule module, NodeFacts reference, List<NodeFacts> nodes) {
+        boolean comparable =
+                module.replicates()
+                        && nodes.size() > 1
+                        && nodes.stream().allMatch(node -> node.has(Fact.Topic.ACCOUNTS))
+                        && (reference.isActive()
+                                ? reference.has(Fact.Topic.OWNERS)
+                                : nodes.stream().allMatch(node -> node.has(Fact.Topic.OWNERS)));
+        if (!comparable) {
+            return List.of();
+        }
+        var findings = new ArrayList<CheckResult>();
+        for (NodeFacts node : nodes) {
+            if (!node.node().equals(reference.node())) {
+                new OwnerChecks(reference, node).mismatch().ifPresent(findings::add);
+            }
+        }
+        return CheckResult.orElse(
+                findings,
+                Check.OWNERS.ok("The owners of the replicated files have the same ids on both nodes"));
+    }
+
+    /** How well the owners of a node's data match that node's accounts; higher is better. */
+    static int ownershipScore(NodeFacts node) {
+        int score = 0;
+        for (Fact.Owner owner : node.all(Fact.Owner.class)) {
+            Account user = node.account(Kind.USER, owner.id()).orElse(null);
+            if (owner.kind() == Kind.USER && user != null) {
+                score += isAtHome(user, owner.directory()) ? 2 : 0;
+                score += node.isServiceUser(user.name()) ? 1 : 0;
+            }
+        }
+        return score;
+    }
+
+    private static boolean isAtHome(Account user, String directory) {
+        String home = user.home() + "/";
+        return user.home().length() > 1
+                && (home.startsWith(directory + "/") || (directory + "/").startsWith(home));
+    }
+
+    private Optional<CheckResult> mismatch() {
+        List<Account> differing = relevantAccounts().stream().filter(this::differs).toList();
+        if (differing.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean fatal = differing.stream().anyMatch(this::breaksFailover);
+        String what = CheckResult.abridge(differing.stream().map(this::describe).toList(), "; ");
+        String consequence =
+                fatal
+                        ? "the application could not use its files after a failover"
+                        : "files may belong to another account after a failover";
+        String remedy =
+                ("Files are replicated with numeric ids, so %s. This command changes the ids on %s"
+                                + " in the account database and in all files that are not"
+                                + " replicated. It restarts the services that run with these ids.")
+                        .formatted(consequence, standby.node());
+        return Optional.of(
+                new CheckResult(
+                        fatal ? CheckResult.Level.ERROR : CheckResult.Level.WARN,
+                        Check.OWNERS,
+                        standby.node(),
+                        "The " + what,
+                        remedy,
+                        List.of(step(standby.node(), command(differing)))));
+    }
+
+    /** The owners of the reference's files and the users of its services, users first. */
+    private List<Account> relevantAccounts() {
+        return reference.all(Account.class).stream()
+                .filter(each -> each.id() < FIRST_DYNAMIC_ID || each.id() > LAST_DYNAMIC_ID)
+                .filter(each -> !owned(each).isEmpty() || isServiceUser(each))
+                .sorted(Comparator.comparing(Account::kind).thenComparing(Account::name))
+                .toList();
+    }
+
+    private List<Fact.Owner> owned(Account account) {
+        // Of several names for one id, only the first counts as the owner.
+        if (!reference.account(account.kind(), account.id()).equals(Optional.of(account))) {
+            return List.of();
+        }
+        return reference.all(Fact.Owner.class).stream()
+                .filter(owner -> owner.kind() == account.kind() && owner.id() == account.id())
+                .toList();
+    }
+
+    private boolean isServiceUser(Account account) {
+        return account.kind() == Kind.USER && reference.isServiceUser(account.name());
+    }
+
+    private Optional<Account> counterpart(Account account) {
+        return standby.account(account.kind(), account.name());
+    }
+
+    private boolean differs(Account account) {
+        return counterpart(account).filter(other -> other.id() == account.id()).isEmpty();
+    }
+
+    /**
+     * A user with another id loses access to its files. A user that does not exist matters only if
+     * the application runs as that user. A group matters only if access depends on it.
+     */
+    private boolean breaksFailover(Account account) {
+        List<Fact.Owner> owned = owned(account);
+        boolean essential = owned.stream().anyMatch(Fact.Owner::essential);
+        boolean exists = counterpart(account).isPresent();
+        if (account.kind() == Kind.GROUP) {
+            return exists && essential;
+        }
+        return exists ? !owned.isEmpty() : essential || isServiceUser(account);
+    }
+
+    private String describe(Account account) {
+        String id = account.kind() == Kind.USER ? "uid" : "gid";
+        String there =
+                counterpart(account)
+                        .map(other -> id + " " + other.id())
+                        .orElse("does not exist");
+        String holder =
+                standby.account(account.kind(), account.id())
+                        .map(other -> ", where %s is %s".formatted(account.id(), other.name()))
+                        .orElse("");
+        return "%s %s has %s %s on %s and %s on %s%s"
+                .formatted(
+                        word(account.kind()),
+                        account.name(),
+                        id,
+                        account.id(),
+                        reference.node(),
+                        there,
+                        standby.node(),
+                        holder);
+    }
+
+    private String command(List<Account> differing) {
+        var arguments = new LinkedHashSet<String>();
+        for (Account account : differing) {
+            Account group = reference.account(Kind.GROUP, account.primaryGroup()).orElse(null);
+            if (account.kind() == Kind.GROUP || counterpart(account).isPresent() || group == null) {
+                arguments.add(argument(account));
+            } else {
+                // The user has to be created, which needs its group, home directory and shell.
+                arguments.add(
+                        String.join(
+                                ":", argument(account), group.name(), account.home(), account.shell()));
+                if (counterpart(group).isEmpty()) {
+                    arguments.add(argument(group));
+                }
+            }
+        }
+        return arguments.stream()
+                .map(CheckResult::quote)
+                .collect(Collectors.joining(" ", "safekit -r setids ", ""));
+    }
+
+    private static String argument(Account account) {
+        return word(account.kind()) + ":" + account.name() + ":" + account.id();
+    }
+
+    private static String word(Kind kind) {
+        return kind.name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,271 @@
+package safekit.core.health;
+
+import static safekit.core.health.CheckResult.quote;
+import static safekit.core.health.CheckResult.step;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import safekit.core.base.ModuleState;
+import safekit.core.health.CheckResult.Check;
+import safekit.core.health.Fact.InstalledPackage;
+import safekit.core.health.Fact.Topic;
+import safekit.core.health.Fact.Unit;
+import safekit.core.status.Matter;
+
+/** Checks the application's services, and compares their packages and configuration files. */
+final class ServiceChecks {
+    private static final String LOADED = "loaded";
+
+    private final CheckedModule module;
+    private final NodeFacts reference;
+    private final List<NodeFacts> nodes;
+
+    ServiceChecks(CheckedModule module, NodeFacts reference, List<NodeFacts> nodes) {
+        this.module = module;
+        this.reference = reference;
+        this.nodes = nodes;
+    }
+
+    List<CheckResult> compare() {
+        if (nodes.stream().allMatch(node -> node.all(Unit.class).isEmpty())) {
+            return List.of();
+        }
+        var results = new ArrayList<CheckResult>();
+        for (NodeFacts node : nodes) {
+            node.all(Unit.class).forEach(unit -> results.addAll(unit(node, unit)));
+            if (node.has(Topic.SERVICES)) {
+                results.addAll(missingParts(node));
+            }
+        }
+        if (results.isEmpty() && nodes.stream().allMatch(node -> node.has(Topic.SERVICES))) {
+            results.add(Check.SERVICES.ok("The services are installed and not enabled"));
+        }
+        results.addAll(
+                pairwise(
+                        Topic.PACKAGES,
+                        this::packages,
+                        Check.PACKAGES.ok("The packages of the services have the same versions")));
+        results.addAll(
+                pairwise(
+                        Topic.CONFIGURATION,
+                        this::configuration,
+                        Check.CONFIGURATION.ok("The configuration files of the services are equal")));
+        return results;
+    }
+
+    private List<CheckResult> unit(NodeFacts facts, Unit unit) {
+        String node = facts.node();
+        String name = quote(unit.unit());
+        if (!unit.loadState().equals(LOADED)) {
+            return List.of(notLoaded(facts, unit));
+        }
+        var findings = new ArrayList<CheckResult>();
+        if (unit.running() && module.replicates() && facts.isReadyIn(ModuleState.SECOND)) {
+            findings.add(
+                    Check.SERVICES.error(
+                            node,
+                            "%s is running on the secondary %s".formatted(unit.unit(), node),
+                            "A failover would not restart it, so it would not see the current data.",
+                            step(node, "systemctl stop " + name)));
+        }
+        if (unit.enabled()) {
+            findings.add(
+                    Check.SERVICES.warn(
+                            node,
+                            "%s is enabled on %s".formatted(unit.unit(), node),
+                            "systemd would start it at boot, whatever the node's role is.",
+                            step(node, "systemctl disable " + name)));
+        }
+        return findings;
+    }
+
+    private CheckResult notLoaded(NodeFacts facts, Unit unit) {
+        String node = facts.node();
+        String name = quote(unit.unit());
+        return switch (unit.loadState()) {
+            case "not-found" -> missing(facts, unit.service(), "The service " + unit.unit());
+            case "masked" ->
+                    Check.SERVICES.error(
+                            node,
+                            "The service %s is masked on %s".formatted(unit.unit(), node),
+                            "The application cannot start there.",
+                            step(node, "systemctl unmask " + name));
+            default ->
+                    Check.SERVICES.error(
+                            node,
+                            "systemd cannot load %s on %s (%s)"
+                                    .formatted(unit.unit(), node, unit.loadState()),
+                            "The application cannot start there. Correct the unit file.",
+                            step(node, "systemd-analyze verify " + name));
+        };
+    }
+
+    /** Worker units and files that a service has on the reference and lacks on this node. */
+    private List<CheckResult> missingParts(NodeFacts node) {
+        var findings = new ArrayList<CheckResult>();
+        List<Unit> units = node.all(Unit.class);
+        for (Unit worker : reference.all(Unit.class)) {
+            List<Unit> same = units.stream().filter(u -> u.service().equals(worker.service())).toList();
+            boolean installed = same.stream().anyMatch(unit -> unit.loadState().equals(LOADED));
+            boolean present = same.stream().anyMatch(unit -> unit.unit().equals(worker.unit()));
+            if (module.replicates() && worker.worker() && installed && !present) {
+                findings.add(missing(node, worker.service(), "The service " + worker.unit()));
+            }
+        }
+        for (Fact.StartFile file : node.all(Fact.StartFile.class)) {
+            var present = new Fact.StartFile(file.service(), file.path(), true);
+            if (!file.exists() && nodes.stream().anyMatch(each -> each.facts().contains(present))) {
+                String what = "The file %s of %s".formatted(file.path(), file.service());
+                findings.add(missing(node, file.service(), what));
+            }
+        }
+        return findings;
+    }
+
+    private CheckResult missing(NodeFacts node, String service, String what) {
+        List<String> installed =
+                node.all(InstalledPackage.class).stream().map(InstalledPackage::name).toList();
+        List<InstalledPackage> wanted =
+                nodes.stream()
+                        .flatMap(each -> each.all(InstalledPackage.class).stream())
+                        .filter(each -> each.service().equals(service))
+                        .filter(each -> !installed.contains(each.name()))
+                        .toList();
+        String sentence = "%s does not exist on %s".formatted(what, node.node());
+        if (wanted.isEmpty() || !node.has(Topic.PACKAGES)) {
+            return Check.SERVICES.error(
+                    node.node(),
+                    sentence,
+                    "The application cannot start there. Install and configure it in the same way"
+                            + " on all nodes, then run systemctl daemon-reload.");
+        }
+        return Check.SERVICES.error(
+                node.node(),
+                sentence,
+                "The application cannot start there. Install its packages.",
+                install("", node.node(), wanted),
+                step(node.node(), "systemctl disable --now " + quote(service)));
+    }
+
+    private Matter.Step install(String when, String node, List<InstalledPackage> packages) {
+        String names =
+                packages.stream()
+                        .map(each -> quote(each.name()))
+                        .distinct()
+                        .collect(Collectors.joining(" "));
+        return new Matter.Step(
+                when,
+                node,
+                "safekit maintenance run -m %s -- %s install -y %s"
+                        .formatted(module.name(), packages.getFirst().installer(), names));
+    }
+
+    /** Compares each node with the reference, if they have the facts of this topic. */
+    private List<CheckResult> pairwise(
+            Topic topic, BiFunction<NodeFacts, String, List<CheckResult>> compare, CheckResult ok) {
+        if (nodes.size() < 2 || !nodes.stream().allMatch(node -> node.has(topic))) {
+            return List.of();
+        }
+        List<String> services =
+                reference.all(Unit.class).stream().map(Unit::service).distinct().toList();
+        var findings = new ArrayList<CheckResult>();
+        for (NodeFacts node : nodes) {
+            services.forEach(service -> findings.addAll(compare.apply(node, service)));
+        }
+        return CheckResult.orElse(findings, ok);
+    }
+
+    private List<CheckResult> packages(NodeFacts node, String service) {
+        Map<String, String> expected = versions(reference, service);
+        Map<String, String> actual = versions(node, service);
+        List<String> differing = differingKeys(expected, actual);
+        if (differing.isEmpty()) {
+            return List.of();
+        }
+        var details = new ArrayList<String>();
+        for (String name : differing) {
+            details.add(
+                    "%s is %s on %s and %s on %s"
+                            .formatted(
+                                    name,
+                                    expected.getOrDefault(name, "not installed"),
+                                    reference.node(),
+                                    actual.getOrDefault(name, "not installed"),
+                                    node.node()));
+        }
+        var steps = new ArrayList<Matter.Step>();
+        for (NodeFacts target : List.of(node, reference)) {
+            NodeFacts other = target.equals(node) ? reference : node;
+            List<InstalledPackage> wanted =
+                    other.all(InstalledPackage.class).stream()
+                            .filter(each -> differing.contains(each.name()))
+                            .toList();
+            if (!wanted.isEmpty()) {
+                steps.add(install("If " + target.node() + " is behind", target.node(), wanted));
+            }
+        }
+        return List.of(
+                Check.PACKAGES.warn(
+                        node.node(),
+                        "The package " + CheckResult.abridge(details, "; "),
+                        "An older version may be unable to read what a newer one has written.",
+                        steps.toArray(Matter.Step[]::new)));
+    }
+
+    private static Map<String, String> versions(NodeFacts node, String service) {
+        var versions = new TreeMap<String, String>();
+        for (InstalledPackage each : node.all(InstalledPackage.class)) {
+            if (each.service().equals(service)) {
+                versions.put(each.name(), each.version());
+            }
+        }
+        return versions;
+    }
+
+    private List<CheckResult> configuration(NodeFacts node, String service) {
+        Map<String, String> expected = digests(reference, service);
+        Map<String, String> actual = digests(node, service);
+        var details = new ArrayList<String>();
+        for (String path : differingKeys(expected, actual)) {
+            boolean both = expected.containsKey(path) && actual.containsKey(path);
+            String holder = expected.containsKey(path) ? reference.node() : node.node();
+            details.add(both ? path : "%s (only on %s)".formatted(path, holder));
+        }
+        if (details.isEmpty()) {
+            return List.of();
+        }
+        return List.of(
+                Check.CONFIGURATION.warn(
+                        node.node(),
+                        "Configuration files of %s differ between %s and %s: %s"
+                                .formatted(
+                                        service,
+                                        reference.node(),
+                                        node.node(),
+                                        CheckResult.abridge(details, ", ")),
+                        "These files are not replicated. Unless the difference is intended, copy"
+                                + " the correct version to the other node."));
+    }
+
+    private static Map<String, String> digests(NodeFacts node, String service) {
+        var digests = new TreeMap<String, String>();
+        for (Fact.ConfigFile file : node.all(Fact.ConfigFile.class)) {
+            if (file.service().equals(service)) {
+                digests.put(file.path(), file.digest());
+            }
+        }
+        return digests;
+    }
+
+    private static List<String> differingKeys(Map<String, String> one, Map<String, String> other) {
+        var keys = new TreeSet<>(one.keySet());
+        keys.addAll(other.keySet());
+        return keys.stream().filter(key -> !Objects.equals(one.get(key), other.get(key))).toList();
+    }
+}
