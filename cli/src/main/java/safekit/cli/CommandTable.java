@@ -347,6 +347,10 @@ final class CommandTable {
                 Shape.of("status", "who serves, is the data safe, what is wrong, what to type next")
                         .option("-o", "output", "text|json", false));
         add(
+                Shape.of("healthcheck", "could the standby take over? Compares the nodes")
+                        .optionalModule()
+                        .option("-o", "output", "text|json", false));
+        add(
                 Shape.of("state", "state of all modules, or of one")
                         .optionalModule()
                         .flag("-v", "verbose")

@@ -13,7 +13,12 @@ import safekit.core.status.Matter;
  * @param steps the commands of the remedy, in order
  */
 public record CheckResult(
-        Level level, Check check, String node, String what, String remedy, List<Matter.Step> steps) {
+        Level level,
+        Check check,
+        String node,
+        String what,
+        String remedy,
+        List<Matter.Step> steps) {
     public CheckResult {
         steps = List.copyOf(steps);
     }

@@ -1,11 +1,15 @@
 package safekit.core.health;
 
 import safekit.core.status.Condition;
+import safekit.core.status.ReportedProblem;
 
 /** One observation that a node has made about itself, for one module. */
 public sealed interface Fact {
     /** The module's state. Absent when it changed while the other facts were collected. */
     record State(Condition condition) implements Fact {}
+
+    /** A problem that the node reports to status and that affects the application or its data. */
+    record Problem(ReportedProblem problem) implements Fact {}
 
     /** Why the module could not be started on this node. */
     record StartObstacle(String reason) implements Fact {}
@@ -77,7 +81,9 @@ public sealed interface Fact {
     /** The interface that connects this node to a network of the cluster. */
     record Link(String lan, String device, long mtu) implements Fact {}
 
-    /** The result of connecting to a TCP port of another node; {@code error} is empty if it worked. */
+    /**
+     * The result of connecting to a TCP port of another node; {@code error} is empty if it worked.
+     */
     record Port(String peer, String address, long port, String error) implements Fact {}
 
     /** Whether a heartbeat of the running module is received. */

@@ -9,6 +9,7 @@ import java.util.Locale;
 import safekit.core.base.ModuleState;
 import safekit.core.health.CheckResult.Check;
 import safekit.core.status.Condition;
+import safekit.core.status.Matter;
 
 /** Compares the facts of a module's nodes. The result is the same on every node that asks. */
 public final class HealthCheck {
@@ -25,7 +26,8 @@ public final class HealthCheck {
         List<NodeFacts> answered = nodes.stream().filter(NodeFacts::answered).toList();
         if (!answered.isEmpty()) {
             NodeFacts reference = reference(answered);
-            results.addAll(replication(module, answered));
+            List<CheckResult> problems = knownProblems(answered);
+            results.addAll(problems.isEmpty() ? replication(module, answered) : problems);
             results.addAll(requirements(answered));
             results.addAll(OwnerChecks.compare(module, reference, answered));
             results.addAll(new ServiceChecks(module, reference, answered).compare());
@@ -101,7 +103,10 @@ public final class HealthCheck {
                             node,
                             "The module is not configured on " + node,
                             "If it is meant to run there, send the configuration.",
-                            List.of(step("", "safekit -H %s -E %s".formatted(node, module.name()))));
+                            List.of(
+                                    step(
+                                            "",
+                                            "safekit -H %s -E %s".formatted(node, module.name()))));
             case OLD_VERSION ->
                     Check.NODES.warn(
                             node,
@@ -115,6 +120,23 @@ public final class HealthCheck {
                             "Look for the cause on that node.",
                             step(node, "safekit status"));
         };
+    }
+
+    /** What the nodes already report to status, such as a missing volume or a disk that hangs. */
+    private static List<CheckResult> knownProblems(List<NodeFacts> nodes) {
+        var findings = new ArrayList<CheckResult>();
+        for (NodeFacts node : nodes) {
+            for (Fact.Problem each : node.all(Fact.Problem.class)) {
+                Matter matter = each.problem().reportedBy(node.node());
+                findings.add(
+                        Check.REPLICATION.error(
+                                node.node(),
+                                matter.what(),
+                                matter.cause(),
+                                matter.steps().toArray(Matter.Step[]::new)));
+            }
+        }
+        return findings;
     }
 
     /** Checks that a mirror has a primary and a secondary that is up to date. */
@@ -153,6 +175,9 @@ public final class HealthCheck {
     private static List<CheckResult> requirements(List<NodeFacts> nodes) {
         var findings = new ArrayList<CheckResult>();
         for (NodeFacts node : nodes) {
+            if (!node.all(Fact.Problem.class).isEmpty()) {
+                continue; // If a volume is missing, the advice to create the directory is wrong.
+            }
             for (Fact.StartObstacle obstacle : node.all(Fact.StartObstacle.class)) {
                 findings.add(
                         Check.REQUIREMENTS.error(

@@ -43,7 +43,11 @@ public record HealthReport(String self, List<ModuleHealth> modules) {
             module.results().forEach(result -> lines.addAll(text(result)));
             lines.add("");
         }
-        lines.add(plural(count(Level.ERROR), "error") + ", " + plural(count(Level.WARN), "warning") + ".");
+        lines.add(
+                plural(count(Level.ERROR), "error")
+                        + ", "
+                        + plural(count(Level.WARN), "warning")
+                        + ".");
         return lines.stream().map(line -> line.replaceAll("\\p{Cc}", "?")).toList();
     }
 

@@ -19,7 +19,7 @@ public record ModuleHealth(String module, List<NodeFacts> nodes, List<CheckResul
      * The errors that {@code safekit status} reports after this check. An earlier error stays open
      * as long as the facts are missing that could show it to be fixed.
      */
-    public List<CheckResult> openErrors(List<CheckResult> earlier) {
+    List<CheckResult> openErrors(List<CheckResult> earlier) {
         var open = new ArrayList<CheckResult>();
         for (CheckResult result : results) {
             if (result.level() == CheckResult.Level.ERROR
@@ -50,25 +50,31 @@ public record ModuleHealth(String module, List<NodeFacts> nodes, List<CheckResul
                     case REQUIREMENTS -> List.of(Fact.Topic.REQUIREMENTS);
                     default -> List.of(Fact.Topic.VOLUMES);
                 };
+        if (error.check() == Check.OWNERS && !OwnerChecks.rolesAreKnown(nodes)) {
+            return false;
+        }
         // Owners are compared between nodes; the other errors are visible on their own node.
         return nodes.stream()
                 .filter(node -> error.check() == Check.OWNERS || node.node().equals(error.node()))
                 .allMatch(node -> topics.stream().allMatch(node::has));
     }
 
-    /** Whether a timeout prevented the comparison of the owners, so that it should be repeated. */
-    public boolean ownersTimedOut() {
-        return nodes.stream()
-                .flatMap(node -> node.facts().stream())
-                .anyMatch(
-                        fact ->
-                                switch (fact) {
-                                    case Fact.NoAnswer none -> none.cause() == Fact.Cause.TIMEOUT;
-                                    case Fact.Gap(var topic, var _, var timedOut) ->
-                                            timedOut
-                                                    && (topic == Fact.Topic.OWNERS
-                                                            || topic == Fact.Topic.ACCOUNTS);
-                                    default -> false;
-                                });
+    /** Whether something temporary prevented the comparison of the owners. */
+    boolean isInconclusive() {
+        for (NodeFacts node : nodes) {
+            for (Fact.NoAnswer none : node.all(Fact.NoAnswer.class)) {
+                if (none.cause() == Fact.Cause.TIMEOUT || none.cause() == Fact.Cause.OFFLINE) {
+                    return true;
+                }
+            }
+            for (Fact.Gap gap : node.all(Fact.Gap.class)) {
+                boolean needed =
+                        gap.topic() == Fact.Topic.OWNERS || gap.topic() == Fact.Topic.ACCOUNTS;
+                if (needed && gap.timedOut()) {
+                    return true;
+                }
+            }
+        }
+        return !OwnerChecks.rolesAreKnown(nodes);
     }
 }

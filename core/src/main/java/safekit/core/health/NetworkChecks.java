@@ -34,7 +34,8 @@ final class NetworkChecks {
     private static List<CheckResult> mtu(List<NodeFacts> nodes) {
         var endpoints = new ArrayList<Endpoint>();
         for (NodeFacts node : nodes) {
-            node.all(Fact.Link.class).forEach(link -> endpoints.add(new Endpoint(node.node(), link)));
+            node.all(Fact.Link.class)
+                    .forEach(link -> endpoints.add(new Endpoint(node.node(), link)));
         }
         var findings = new ArrayList<CheckResult>();
         for (Endpoint each : endpoints) {
@@ -70,7 +71,6 @@ final class NetworkChecks {
         var findings = new ArrayList<CheckResult>();
         List<String> answered = nodes.stream().map(NodeFacts::node).toList();
         String remedy = "Check the network and the firewalls. To open SafeKit's ports:";
-        String open = OPEN_PORTS + " && " + OPEN_PORTS + " " + module.name();
         boolean running = nodes.stream().noneMatch(n -> n.all(Fact.Heartbeat.class).isEmpty());
         for (NodeFacts node : nodes) {
             for (Fact.Port port : node.all(Fact.Port.class)) {
@@ -84,7 +84,8 @@ final class NetworkChecks {
                                             port.address(),
                                             port.error());
                     findings.add(
-                            Check.PORTS.warn(port.peer(), what, remedy, step(port.peer(), open)));
+                            Check.PORTS.warn(
+                                    port.peer(), what, remedy, step(port.peer(), OPEN_PORTS)));
                 }
             }
             for (Fact.Heartbeat heartbeat : node.all(Fact.Heartbeat.class)) {
@@ -93,7 +94,8 @@ final class NetworkChecks {
                             "%s receives no heartbeat on the network %s (UDP port %s)"
                                     .formatted(node.node(), heartbeat.lan(), heartbeat.port());
                     findings.add(
-                            Check.PORTS.warn(node.node(), what, remedy, step(node.node(), open)));
+                            Check.PORTS.warn(
+                                    node.node(), what, remedy, step(node.node(), OPEN_PORTS)));
                 }
             }
         }

@@ -36,6 +36,7 @@ final class OwnerChecks {
         boolean comparable =
                 module.replicates()
                         && nodes.size() > 1
+                        && rolesAreKnown(nodes)
                         && nodes.stream().allMatch(node -> node.has(Fact.Topic.ACCOUNTS))
                         && (reference.isActive()
                                 ? reference.has(Fact.Topic.OWNERS)
@@ -51,7 +52,15 @@ final class OwnerChecks {
         }
         return CheckResult.orElse(
                 findings,
-                Check.OWNERS.ok("The owners of the replicated files have the same ids on both nodes"));
+                Check.OWNERS.ok(
+                        "The owners of the replicated files have the same ids on both nodes"));
+    }
+
+    /** Otherwise the secondary, whose data carries foreign ids, might be taken as the reference. */
+    static boolean rolesAreKnown(List<NodeFacts> nodes) {
+        return nodes.stream().anyMatch(NodeFacts::isActive)
+                || nodes.stream()
+                        .allMatch(node -> !node.answered() || node.condition().isPresent());
     }
 
     /** How well the owners of a node's data match that node's accounts; higher is better. */
@@ -60,7 +69,7 @@ final class OwnerChecks {
         for (Fact.Owner owner : node.all(Fact.Owner.class)) {
             Account user = node.account(Kind.USER, owner.id()).orElse(null);
             if (owner.kind() == Kind.USER && user != null) {
-                score += isAtHome(user, owner.directory()) ? 2 : 0;
+                score += isAtHome(user, owner.directory()) ? 3 : 1;
                 score += node.isServiceUser(user.name()) ? 1 : 0;
             }
         }
@@ -147,9 +156,7 @@ final class OwnerChecks {
     private String describe(Account account) {
         String id = account.kind() == Kind.USER ? "uid" : "gid";
         String there =
-                counterpart(account)
-                        .map(other -> id + " " + other.id())
-                        .orElse("does not exist");
+                counterpart(account).map(other -> id + " " + other.id()).orElse("does not exist");
         String holder =
                 standby.account(account.kind(), account.id())
                         .map(other -> ", where %s is %s".formatted(account.id(), other.name()))
@@ -176,15 +183,32 @@ final class OwnerChecks {
                 // The user has to be created, which needs its group, home directory and shell.
                 arguments.add(
                         String.join(
-                                ":", argument(account), group.name(), account.home(), account.shell()));
+                                ":",
+                                argument(account),
+                                group.name(),
+                                account.home(),
+                                account.shell()));
                 if (counterpart(group).isEmpty()) {
                     arguments.add(argument(group));
                 }
             }
         }
+        differing.forEach(account -> swapPartner(account).ifPresent(arguments::add));
         return arguments.stream()
                 .map(CheckResult::quote)
                 .collect(Collectors.joining(" ", "safekit -r setids ", ""));
+    }
+
+    /** If the account and another one have each other's ids, the argument for that other one. */
+    private Optional<String> swapPartner(Account account) {
+        return standby.account(account.kind(), account.id())
+                .flatMap(holder -> reference.account(holder.kind(), holder.name()))
+                .filter(
+                        partner ->
+                                counterpart(account)
+                                        .filter(former -> former.id() == partner.id())
+                                        .isPresent())
+                .map(OwnerChecks::argument);
     }
 
     private static String argument(Account account) {

@@ -55,7 +55,8 @@ final class ServiceChecks {
                 pairwise(
                         Topic.CONFIGURATION,
                         this::configuration,
-                        Check.CONFIGURATION.ok("The configuration files of the services are equal")));
+                        Check.CONFIGURATION.ok(
+                                "The configuration files of the services are equal")));
         return results;
     }
 
@@ -111,7 +112,8 @@ final class ServiceChecks {
         var findings = new ArrayList<CheckResult>();
         List<Unit> units = node.all(Unit.class);
         for (Unit worker : reference.all(Unit.class)) {
-            List<Unit> same = units.stream().filter(u -> u.service().equals(worker.service())).toList();
+            List<Unit> same =
+                    units.stream().filter(u -> u.service().equals(worker.service())).toList();
             boolean installed = same.stream().anyMatch(unit -> unit.loadState().equals(LOADED));
             boolean present = same.stream().anyMatch(unit -> unit.unit().equals(worker.unit()));
             if (module.replicates() && worker.worker() && installed && !present) {

@@ -6,6 +6,7 @@ import static safekit.core.health.CheckResult.step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import safekit.core.base.ModuleState;
 import safekit.core.health.CheckResult.Check;
 import safekit.core.health.Fact.Volume;
 
@@ -17,7 +18,8 @@ final class StorageChecks {
     /** What a file system cannot store although others can. */
     private static final Map<String, String> LIMITS =
             Map.of(
-                    "ext4", "more than 4 KiB of extended attributes per file, or files above 16 TiB",
+                    "ext4",
+                            "more than 4 KiB of extended attributes per file, or files above 16 TiB",
                     "ext3", "more than 4 KiB of extended attributes per file, or files above 2 TiB",
                     "btrfs", "extended attributes above 16 KiB, or more than 65535 links to a file",
                     "f2fs", "more than 4 KiB of extended attributes per file, or files above 4 TiB",
@@ -35,7 +37,7 @@ final class StorageChecks {
                 space.addAll(space(node.node(), volume));
                 for (Volume source : reference.all(Volume.class)) {
                     if (source.directory().equals(volume.directory()) && !node.equals(reference)) {
-                        space.addAll(capacity(reference, node, volume));
+                        space.addAll(capacity(reference, source, node, volume));
                         types.addAll(types(reference.node(), source, node.node(), volume));
                     }
                 }
@@ -105,7 +107,8 @@ final class StorageChecks {
         if (volume.freeBytes() < volume.totalBytes() / 100 * LOW_PERCENT) {
             String what =
                     "%s has only %s of %s MiB free"
-                            .formatted(subject, volume.freeBytes() / MIB, volume.totalBytes() / MIB);
+                            .formatted(
+                                    subject, volume.freeBytes() / MIB, volume.totalBytes() / MIB);
             findings.add(Check.SPACE.warn(node, what, remedy, show));
         }
         if (counted && volume.freeInodes() < volume.totalInodes() / 100 * LOW_PERCENT) {
@@ -118,16 +121,24 @@ final class StorageChecks {
     }
 
     /** Only a warning, because sparse or compressed files need less space than their size. */
-    private static List<CheckResult> capacity(NodeFacts reference, NodeFacts node, Volume volume) {
-        long needed = bytes(reference, volume.directory());
-        long room = volume.freeBytes() + bytes(node, volume.directory());
-        if (needed <= room || !node.has(Fact.Topic.OWNERS)) {
+    private static List<CheckResult> capacity(
+            NodeFacts reference, Volume source, NodeFacts node, Volume volume) {
+        boolean dedicated = source.mountPoint().equals(source.directory());
+        long needed =
+                dedicated
+                        ? source.totalBytes() - source.freeBytes()
+                        : bytes(reference, volume.directory());
+        long room =
+                dedicated
+                        ? volume.totalBytes()
+                        : volume.freeBytes() + bytes(node, volume.directory());
+        if (needed <= room || node.isReadyIn(ModuleState.SECOND) || !node.has(Fact.Topic.OWNERS)) {
             return List.of();
         }
         return List.of(
                 Check.SPACE.warn(
                         node.node(),
-                        "%s holds at least %s MiB on %s, but %s has room for only %s MiB"
+                        "%s holds about %s MiB on %s, but %s has room for only %s MiB"
                                 .formatted(
                                         volume.directory(),
                                         needed / MIB,
@@ -158,7 +169,8 @@ final class StorageChecks {
                 Check.FILESYSTEMS.warn(
                         second,
                         "%s is on %s on %s and on %s on %s"
-                                .formatted(one.directory(), one.type(), first, other.type(), second),
+                                .formatted(
+                                        one.directory(), one.type(), first, other.type(), second),
                         remedy
                                 + "Replication stops at a file that the secondary cannot store, so"
                                 + " use the same type of file system on both nodes."));

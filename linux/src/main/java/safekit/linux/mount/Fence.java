@@ -114,6 +114,18 @@ public final class Fence {
         }
     }
 
+    /**
+     * The mount that really holds a directory: the one beneath the fence and beneath a mount of the
+     * given type. Null when this process does not see it.
+     */
+    public static @Nullable Mount beneath(MountTable table, Path directory, String servingType) {
+        Mount mount = table.containing(directory);
+        while (mount != null && (mount.type().equals(servingType) || isFence(table, mount))) {
+            mount = table.byId(mount.parent());
+        }
+        return mount;
+    }
+
     /** How the mount below the fence treats access times; the fence itself has another setting. */
     private static long accessTimes(@Nullable Mount covered) {
         List<String> options = covered == null ? List.of("relatime") : covered.options();

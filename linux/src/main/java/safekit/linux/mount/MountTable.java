@@ -107,6 +107,17 @@ public record MountTable(List<Mount> mounts) {
         return parent != null && parent.id() != mount.id() && isHidden(parent);
     }
 
+    /** The mount through which this absolute path is reached; null when there is none. */
+    public @Nullable Mount containing(Path path) {
+        for (Path each = path; each != null; each = each.getParent()) {
+            Mount top = top(each);
+            if (top != null) {
+                return top;
+            }
+        }
+        return null;
+    }
+
     /** The mount with that number, null when this process does not see it. */
     public @Nullable Mount byId(int id) {
         return mounts.stream().filter(mount -> mount.id() == id).findFirst().orElse(null);

@@ -46,6 +46,7 @@ import safekit.node.command.SwitchVerbs;
 import safekit.node.command.UpgradeVerbs;
 import safekit.node.command.WhatIfVerb;
 import safekit.node.command.WhyVerb;
+import safekit.node.health.ModuleProbe;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.install.ConfigSignature;
@@ -103,6 +104,7 @@ final class Daemon implements AutoCloseable {
     private final ModuleConditions conditions;
     private final ProblemBoard problems = new ProblemBoard();
     private final MaintenanceKeeper maintenance;
+    private final HealthParts health;
     private final BootMark bootMark;
     private final BootStarts bootStarts;
     private final VolumeWatch volumes;
@@ -223,6 +225,9 @@ final class Daemon implements AutoCloseable {
                 new ModuleVerbs(modules, supervisor, bootStarts, states, stops, parts.records());
         this.orders = new NodeOrders(home, commands, deliveries::pack, cluster, members::isOff);
         this.volumes = new VolumeWatch(home, modules, supervisor, bootStarts, parts.standIn());
+        var probe =
+                new ModuleProbe(supervisor.questions(), conditions, supervisor.settings().sight());
+        this.health = new HealthParts(home, cluster, members, probe, commands);
         register(parts.records(), nodes);
     }
 
@@ -277,6 +282,7 @@ final class Daemon implements AutoCloseable {
         bootStarts.begin();
         problems.addSource("the data volumes", volumes);
         orders.recover();
+        health.start(problems);
         return LocalServer.open(home.controlSocket(), commands.audited(orders));
     }
 

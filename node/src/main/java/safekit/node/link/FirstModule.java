@@ -234,6 +234,8 @@ final class FirstModule {
                 return 1;
             }
         }
+        // The module exists now, so what the health check finds does not fail the command.
+        int _ = here.answer(Request.of(user, "healthcheck", "module=" + module), answer);
         tellNext(module, nodes, answers, answer);
         return 0;
     }

@@ -39,6 +39,8 @@ import safekit.replication.settings.Report;
  * A mirror without {@code <rfs>} has no directories.
  */
 public final class DirectoryReplication implements Replication {
+    private static final String SAFEADMIN = "safekit.node.admin.Main";
+
     private final ReplicationSettings settings;
     private final Supplier<Tuple> tuple;
     private final Journal journal;
@@ -250,6 +252,9 @@ public final class DirectoryReplication implements Replication {
         try {
             for (int i = 0; i < rfs.directories().size(); i++) {
                 for (ProcessEntry process : OpenPaths.users(served.path(i))) {
+                    if (process.arguments().stream().anyMatch(each -> each.endsWith(SAFEADMIN))) {
+                        continue; // Its health check reads the owners of the files.
+                    }
                     journal.ofTask(
                             Message.USED_BY_PROCESS.line(
                                     process.id(), process.name(), served.path(i)));

@@ -1,0 +1,108 @@
+package safekit.core.health;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import safekit.core.base.DisplayState;
+import safekit.core.base.ModuleState;
+import safekit.core.base.Substate;
+import safekit.core.status.Matter;
+import safekit.core.status.ReportedProblem;
+
+/**
+ * Decides when the background health check of one module is due, and which problems {@code safekit
+ * status} shows for it. Times are readings of a monotonic clock. Not thread-safe.
+ */
+public final class HealthWatch {
+    private static final Duration INTERVAL = Duration.ofSeconds(60);
+    private static final Duration INTERVAL_IF_INCOMPLETE = Duration.ofSeconds(20);
+    private static final Duration INTERVAL_WITH_PROBLEMS = Duration.ofSeconds(1);
+
+    private final String module;
+    private @Nullable List<String> lastInputs;
+    private Duration lastCheck = Duration.ZERO;
+    private List<CheckResult> errors = List.of();
+    private String failure = "";
+    private String directories = "";
+    private boolean complete = true;
+
+    /** Whether the application runs and another node of the module is reachable. */
+    private boolean inService;
+
+    /** Whether the owners were compared since the application first ran on these directories. */
+    private boolean verified;
+
+    /**
+     * What can be known about a module without running the check.
+     *
+     * @param states its states on the nodes that are reachable
+     * @param versions texts that change when the configuration, the accounts or the packages change
+     */
+    public record Observation(List<DisplayState> states, List<String> versions) {}
+
+    public HealthWatch(String module) {
+        this.module = module;
+    }
+
+    /** Returns whether a check is due. If so, the caller runs it and reports the outcome. */
+    public boolean observe(Observation observation, Duration now) {
+        var inputs = new ArrayList<>(observation.versions());
+        inService = false;
+        for (DisplayState state : observation.states()) {
+            boolean ready = state.substate() == Substate.Ready;
+            boolean secondary = ready && state.state() == ModuleState.SECOND;
+            boolean active = ready && state.state().serves();
+            inputs.add(active ? "active" : secondary ? "secondary" : "");
+            inService |= active || secondary;
+        }
+        inService &= observation.states().size() > 1;
+        Duration usual = complete ? INTERVAL : INTERVAL_IF_INCOMPLETE;
+        Duration interval = problems().isEmpty() ? usual : INTERVAL_WITH_PROBLEMS;
+        boolean due = !inputs.equals(lastInputs) || now.minus(lastCheck).compareTo(interval) >= 0;
+        lastInputs = inputs;
+        return due;
+    }
+
+    /** Sets what the module replicates, as any text; empty if nothing. */
+    public void setDirectories(String replicated) {
+        verified &= directories.equals(replicated);
+        directories = replicated;
+    }
+
+    public void finished(ModuleHealth health, Duration now) {
+        lastCheck = now;
+        failure = "";
+        errors = health.openErrors(errors);
+        verified |= inService && !health.isInconclusive();
+        complete =
+                !health.isInconclusive() && health.nodes().stream().allMatch(NodeFacts::answered);
+    }
+
+    /** The check could not be run at all. */
+    public void failed(String reason, Duration now) {
+        lastCheck = now;
+        failure = reason;
+    }
+
+    public List<ReportedProblem> problems() {
+        var matters = new ArrayList<Matter>();
+        errors.forEach(error -> matters.add(error.toMatter(module)));
+        if (!failure.isEmpty()) {
+            matters.add(incomplete("The health check fails on " + ReportedProblem.NODE, failure));
+        } else if (inService && !verified && !directories.isEmpty() && errors.isEmpty()) {
+            matters.add(
+                    incomplete(
+                            "The first health check has not finished",
+                            "It is not known yet whether the standby could take over."));
+        }
+        return matters.stream()
+                .map(matter -> new ReportedProblem(matter, ReportedProblem.Impact.NONE))
+                .toList();
+    }
+
+    private Matter incomplete(String what, String cause) {
+        var step = new Matter.Step("", "", "safekit healthcheck -m " + module);
+        return new Matter(Matter.Level.ATTENTION, module, what, cause, List.of(step));
+    }
+}

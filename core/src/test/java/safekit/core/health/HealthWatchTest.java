@@ -1,0 +1,82 @@
+package safekit.core.health;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static safekit.core.health.Examples.PRIM;
+import static safekit.core.health.Examples.SECOND;
+import static safekit.core.health.Examples.STOP;
+import static safekit.core.health.Examples.compare;
+import static safekit.core.health.Examples.pairWithUids;
+import static safekit.core.health.Examples.secondary;
+import static safekit.core.health.Examples.silent;
+
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import safekit.core.base.DisplayState;
+
+class HealthWatchTest {
+    private static final String PENDING = "The first health check has not finished";
+    private final HealthWatch watch = new HealthWatch("db");
+
+    @BeforeEach
+    void configure() {
+        watch.setDirectories(Examples.DATA);
+    }
+
+    private boolean isDue(long second, DisplayState... states) {
+        return watch.observe(
+                new HealthWatch.Observation(List.of(states), List.of()), ofSeconds(second));
+    }
+
+    private List<String> problems() {
+        return watch.problems().stream().map(each -> each.matter().what()).toList();
+    }
+
+    @Test
+    void a_new_pair_is_not_well_before_its_owners_are_compared() {
+        assertThat(isDue(0, STOP, STOP)).isTrue();
+        watch.finished(pairWithUids(102, 102), ofSeconds(0));
+        assertThat(problems()).isEmpty();
+
+        assertThat(isDue(1, PRIM, SECOND)).isTrue();
+        assertThat(problems()).containsExactly(PENDING);
+        watch.finished(compare(silent("node1", Fact.Cause.TIMEOUT), secondary()), ofSeconds(1));
+        assertThat(problems()).containsExactly(PENDING);
+        watch.finished(pairWithUids(102, 102), ofSeconds(2));
+        assertThat(problems()).isEmpty();
+
+        assertThat(isDue(3, SECOND, PRIM)).isTrue();
+        assertThat(problems()).as("after a switchover").isEmpty();
+    }
+
+    @Test
+    void an_older_peer_does_not_keep_the_pair_from_being_well() {
+        assertThat(isDue(0, SECOND, PRIM)).isTrue();
+        watch.finished(compare(silent("node1", Fact.Cause.OLD_VERSION), secondary()), ofSeconds(0));
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void the_check_is_repeated_each_minute_and_each_second_while_an_error_is_open() {
+        assertThat(isDue(0, PRIM, SECOND)).isTrue();
+        watch.finished(pairWithUids(102, 102), ofSeconds(0));
+        assertThat(isDue(59, PRIM, SECOND)).isFalse();
+        assertThat(isDue(60, PRIM, SECOND)).isTrue();
+        watch.finished(pairWithUids(102, 101), ofSeconds(60));
+        assertThat(isDue(61, PRIM, SECOND)).isTrue();
+    }
+
+    @Test
+    void an_error_stays_open_until_a_check_shows_that_it_is_fixed() {
+        assertThat(isDue(0, PRIM, SECOND)).isTrue();
+        watch.finished(pairWithUids(102, 101), ofSeconds(0));
+        watch.finished(compare(silent("node1", Fact.Cause.OFFLINE), secondary()), ofSeconds(1));
+        var changingState = new NodeFacts("node1", List.of());
+        watch.finished(compare(changingState, secondary()), ofSeconds(1));
+        assertThat(problems())
+                .containsExactly("The user postgres has uid 102 on node1 and uid 101 on node2");
+        watch.finished(pairWithUids(102, 102), ofSeconds(2));
+        assertThat(problems()).isEmpty();
+    }
+}

@@ -1,0 +1,119 @@
+package safekit.linux.mount;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real processes and mounts. The fence stands for any mount of ours over the directory. */
+class BypassesTest {
+    @TempDir Path temporary;
+    private Path volume;
+    private Path directory;
+    private Path elsewhere;
+    private final List<Process> processes = new ArrayList<>();
+
+    @BeforeEach
+    void mount_a_volume() throws Exception {
+        volume = Files.createDirectory(temporary.toRealPath().resolve("volume"));
+        elsewhere = Files.createDirectory(temporary.toRealPath().resolve("elsewhere"));
+        directory = volume.resolve("data");
+        start("mount -t tmpfs --make-private tmpfs \"$V\" && mkdir -p \"$D/sub\" \"$V/other\"", "");
+    }
+
+    @AfterEach
+    void clean_up() throws Exception {
+        for (Process process : processes) {
+            process.destroyForcibly().waitFor();
+        }
+        for (Path point : List.of(elsewhere, volume)) {
+            while (MountTable.read().top(point) != null) {
+                MountCalls.detach(point);
+            }
+        }
+    }
+
+    /** Starts a shell that runs the command and then waits; returns when the command is done. */
+    private long start(String command, String prefix) throws IOException {
+        var builder =
+                new ProcessBuilder(
+                        "sh",
+                        "-c",
+                        "exec " + prefix + " sh -c \"$0\"",
+                        command + " && echo && read _");
+        builder.environment().put("V", volume.toString());
+        builder.environment().put("D", directory.toString());
+        builder.environment().put("E", elsewhere.toString());
+        Process process = builder.start();
+        processes.add(process);
+        assertThat(process.getInputStream().read()).as(command).isEqualTo('\n');
+        return process.pid();
+    }
+
+    private long unshared(String command) throws IOException {
+        return start(command, "unshare -m --propagation unchanged");
+    }
+
+    private List<String> bypassesOf(long pid) throws IOException {
+        return Bypasses.find(directory, "fuse.safekit").stream()
+                .filter(each -> each.processes().stream().anyMatch(holder -> holder.pid() == pid))
+                .map(each -> each.kind() + " " + each.path())
+                .toList();
+    }
+
+    @Test
+    void a_namespace_that_does_not_receive_our_mount_is_a_bypass() throws Exception {
+        long whole = unshared("true");
+        long part = unshared("mount --bind \"$D/sub\" \"$E\" && umount -l \"$V\"");
+        long sibling = unshared("mount --bind \"$V/other\" \"$E\" && umount -l \"$V\"");
+        long readOnly = unshared("mount -o remount,bind,ro \"$V\"");
+        assertThat(bypassesOf(whole)).as("before the directory is covered").isEmpty();
+        Fence.raise(directory);
+        long later = unshared("true");
+
+        assertThat(bypassesOf(whole)).containsExactly("OTHER_NAMESPACE " + directory);
+        assertThat(bypassesOf(part)).containsExactly("OTHER_NAMESPACE " + elsewhere);
+        assertThat(bypassesOf(sibling)).isEmpty();
+        assertThat(bypassesOf(readOnly)).isEmpty();
+        assertThat(bypassesOf(later)).isEmpty();
+    }
+
+    @Test
+    void a_namespace_to_which_mounts_propagate_is_no_bypass() throws Exception {
+        start("mount --make-shared \"$V\"", "");
+        long service = unshared("mount --make-slave \"$V\"");
+        Fence.raise(directory);
+        assertThat(bypassesOf(service)).isEmpty();
+    }
+
+    @Test
+    void a_second_mount_in_our_namespace_is_a_bypass() throws Exception {
+        start("mount --bind \"$V\" \"$E\"", "");
+        Fence.raise(directory);
+        assertThat(Bypasses.find(directory, "fuse.safekit"))
+                .contains(
+                        new Bypasses.Bypass(
+                                Bypasses.Kind.SECOND_MOUNT, elsewhere + "/data", List.of()));
+    }
+
+    @Test
+    void what_was_opened_for_writing_or_entered_before_is_a_bypass() throws Exception {
+        long writer = start("exec 3>\"$D/log\"", "");
+        long reader = start("exec 3<\"$D/log\"", "");
+        long shell = start("cd \"$D/sub\"", "");
+        Fence.raise(directory);
+        long later = start("cd \"$D/sub\"", "");
+
+        assertThat(bypassesOf(writer)).containsExactly("OPEN_FILE " + directory + "/log");
+        assertThat(bypassesOf(shell)).containsExactly("WORKING_DIRECTORY " + directory + "/sub");
+        assertThat(bypassesOf(reader)).isEmpty();
+        assertThat(bypassesOf(later)).isEmpty();
+    }
+}

@@ -1,0 +1,42 @@
+package safekit.node.admin;
+
+import safekit.node.cluster.ClusterCommands;
+import safekit.node.cluster.ClusterMembers;
+import safekit.node.command.Commands;
+import safekit.node.command.HealthVerbs;
+import safekit.node.health.BypassMonitor;
+import safekit.node.health.HealthChecker;
+import safekit.node.health.HealthMonitor;
+import safekit.node.health.LocalFacts;
+import safekit.node.health.ModuleProbe;
+import safekit.node.home.Home;
+import safekit.node.install.Modules;
+import safekit.node.link.NodeQuery;
+import safekit.node.problem.ProblemBoard;
+
+/** Connects the parts of the health check. */
+final class HealthParts {
+    private final HealthMonitor monitor;
+    private final BypassMonitor bypasses;
+
+    /** Registers the commands; nothing runs in the background before {@link #start}. */
+    HealthParts(
+            Home home,
+            ClusterCommands cluster,
+            ClusterMembers members,
+            ModuleProbe probe,
+            Commands commands) {
+        var modules = new Modules(home);
+        HealthChecker.Query query = new NodeQuery(home, cluster, commands)::ask;
+        var checker = new HealthChecker(home, modules, cluster, members, query);
+        new HealthVerbs(modules, new LocalFacts(home, modules, cluster, probe), checker)
+                .register(commands);
+        monitor = new HealthMonitor(home, modules, cluster, members, probe, checker);
+        bypasses = new BypassMonitor(modules, cluster, members, probe, query);
+    }
+
+    void start(ProblemBoard board) {
+        monitor.register(board);
+        board.addSource("for writes that bypass replication", bypasses);
+    }
+}
