@@ -183,6 +183,17 @@ public final class ReplicatedDirectories implements Closeable {
                         });
     }
 
+    /** Fails all requests to the mounts. Unlike the other methods, any thread may call it. */
+    public void abort() {
+        try {
+            for (Path path : paths) {
+                boolean _ = FuseMount.abort(path);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("a hung mount cannot be aborted", e);
+        }
+    }
+
     private static void abort(FuseMount mount) {
         try {
             mount.abort();
@@ -191,14 +202,24 @@ public final class ReplicatedDirectories implements Closeable {
         }
     }
 
+    /** Begins to test the disks of the directories with a write in every interval. */
+    public DiskProbe probe(Duration interval) {
+        return new DiskProbe(trees, interval);
+    }
+
     /** Takes all mounts away, whoever still uses them; the fences remain. */
     public void unmount() throws IOException {
+        unmount(() -> false);
+    }
+
+    /** Unmounts, and waits for requests that are being served for as long as the disk hangs. */
+    public void unmount(BooleanSupplier diskHangs) throws IOException {
         if (check != null) {
             check.close();
             check = null;
         }
         while (!mounts.isEmpty()) {
-            mounts.removeLast().close();
+            mounts.removeLast().close(diskHangs);
         }
     }
 

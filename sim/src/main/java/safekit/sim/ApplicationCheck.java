@@ -118,6 +118,10 @@ final class ApplicationCheck {
         return success;
     }
 
+    void abortMounts() {
+        mounted = false;
+    }
+
     void dropAddresses() {
         addressed = false;
     }

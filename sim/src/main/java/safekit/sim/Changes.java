@@ -104,14 +104,14 @@ final class Changes {
         begun.add(one);
         busy.addAll(change.places());
         if (Layout.name(change.places().getFirst())) { // As names do in the product.
-            later(
+            onDisk(
                     () -> {
                         made(one);
                         later(() -> ended(one, data.travels(one.parts)));
                     });
         } else {
             Answers.@Nullable Ticket ticket = data.travels(one.parts);
-            later(
+            onDisk(
                     () -> {
                         made(one);
                         ended(one, ticket);
@@ -128,6 +128,10 @@ final class Changes {
         int other = names.get(names.getFirst() == place ? 1 : 0);
         int file = host.disk.names.made(other);
         return world.oracle.moved(place, before, host.index, file);
+    }
+
+    private void onDisk(Runnable write) {
+        later(() -> host.hanging.write(write));
     }
 
     private void later(Runnable step) {

@@ -1,5 +1,6 @@
 package safekit.sim;
 
+import java.util.ArrayDeque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import safekit.core.generation.Meeting;
@@ -40,6 +41,9 @@ final class DataPlane {
     private final Syncs syncs;
     private final Failures failures = new Failures();
 
+    /** Frames that the secondary cannot handle before its disk responds, in their order. */
+    private final ArrayDeque<Frame> stuck = new ArrayDeque<>();
+
     DataPlane(Host host, World world, Disk disk) {
         this.host = host;
         this.world = world;
@@ -68,6 +72,7 @@ final class DataPlane {
         checkpoints.forget();
         syncs.lost();
         failures.processEnded();
+        stuck.clear();
         return numbers;
     }
 
@@ -161,6 +166,7 @@ final class DataPlane {
                         && host.application().mounted()
                         && answers.empty()
                         && changes.none()
+                        && !host.hanging.hangs()
                         && !host.machineFrozen();
         if (!ready || answers.nothing()) {
             return;
@@ -295,6 +301,7 @@ final class DataPlane {
     }
 
     void endSession() {
+        stuck.clear();
         follower.applyAll();
         answers.close();
         session = 0;
@@ -310,6 +317,10 @@ final class DataPlane {
     }
 
     void settle(long token) {
+        if (host.hanging.hangs() && !(stuck.isEmpty() && follower.queued().isEmpty())) {
+            host.hanging.write(() -> settle(token));
+            return;
+        }
         follower.applyAll();
         host.diskWork(
                 () -> {
@@ -375,9 +386,34 @@ final class DataPlane {
             case Frame.SyncDone done -> syncs.done(done.upTo());
             default -> {
                 if (receiving) {
-                    follower.heard(frame);
+                    follows(frame);
                 }
             }
+        }
+    }
+
+    /** While the disk hangs, only a secondary that acknowledges on receipt can take operations. */
+    private void follows(Frame frame) {
+        boolean queues = frame instanceof Frame.Operation && world.acknowledgeOnReceipt;
+        if (stuck.isEmpty() && (queues || !host.hanging.hangs())) {
+            follower.heard(frame);
+            return;
+        }
+        stuck.add(frame);
+        host.hanging.write(
+                () -> {
+                    while (!stuck.isEmpty()) {
+                        follower.heard(stuck.remove());
+                    }
+                });
+    }
+
+    /** Ends the unmount when the requests that wait for the disk have been served. */
+    void unmount(Runnable done) {
+        if (changes.none()) {
+            done.run();
+        } else {
+            host.hanging.write(done);
         }
     }
 

@@ -32,7 +32,7 @@ final class Edge {
                 host.stream().send(new Control.Pulse(beat));
             }
             case Effect.TellRival(Beat beat) -> host.tellRival(beat);
-            case Effect.SendControl(Control control) -> host.stream().send(control);
+            case Effect.SendControl(Control control) -> send(control);
             case Effect.OpenStream _ -> host.stream().open();
             case Effect.CloseStream _ -> host.stream().close();
             case Effect.Acknowledge(var rule) -> host.data.acknowledge(rule);
@@ -59,6 +59,7 @@ final class Edge {
             case Effect.KillScript _ -> host.application().killed();
             case Effect.AnnounceAddresses _ -> world.announcer = host.index;
             case Effect.DropAddressesNow _ -> host.application().dropAddresses();
+            case Effect.AbortMounts _ -> host.application().abortMounts();
             case Effect.Exit(boolean forced) -> host.exit(forced);
             case Effect.WriteAnchor(long anchor, long previous) ->
                     host.disk.anchors = List.of(anchor, previous);
@@ -68,6 +69,13 @@ final class Edge {
         }
     }
 
+    private void send(Control control) {
+        if (control instanceof Control.Begin) {
+            host.hanging.beginsResync();
+        }
+        host.stream().send(control);
+    }
+
     private void run(Effect.Run run) {
         host.application().begins(run.step(), host.state());
         long mine = host.life();
@@ -75,15 +83,22 @@ final class Edge {
                 host.application().duration(run.step(), host.draw()),
                 () -> {
                     if (host.life() == mine) {
-                        host.application().ends(run.step());
-                        boolean success = host.application().succeeds(run.step(), host.draw());
-                        if (success && run.step() instanceof Task.TakeAddresses) {
-                            world.announcer = host.index;
+                        switch (run.step()) {
+                            case Task.Check _ -> host.hanging.write(() -> ends(run));
+                            case Task.Unmount _ -> host.data.unmount(() -> ends(run));
+                            default -> ends(run);
                         }
-                        host.raise(
-                                now -> new Event.TaskEnded(now, run.task(), success, "simulated"));
                     }
                 });
+    }
+
+    private void ends(Effect.Run run) {
+        host.application().ends(run.step());
+        boolean success = host.application().succeeds(run.step(), host.draw());
+        if (success && run.step() instanceof Task.TakeAddresses) {
+            world.announcer = host.index;
+        }
+        host.raise(now -> new Event.TaskEnded(now, run.task(), success, "simulated"));
     }
 
     private void witness(long token) {

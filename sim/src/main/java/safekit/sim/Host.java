@@ -25,6 +25,7 @@ final class Host {
     final int index;
     final Disk disk;
     final DataPlane data;
+    final HangingDisk hanging;
     private final World world;
     private Settings settings;
     private final Draw draw;
@@ -65,6 +66,7 @@ final class Host {
         this.bootId = 1 + draw.between(1, 1L << 40);
         this.disk = new Disk(world.oracle::file, world::obeys, World.noData());
         this.data = new DataPlane(this, world, disk);
+        this.hanging = new HangingDisk(this, world);
         this.application = new ApplicationCheck(world, index);
         this.codec = new Codec(world, index);
         this.loops = new LoopCheck(world, index);
@@ -274,8 +276,10 @@ final class Host {
             sleeper.whenAwake(mine, () -> turn(mine));
             return;
         }
-        data.apply(draw.below(2));
+        int applies = draw.below(2);
+        data.apply(hanging.hangs() ? 0 : applies);
         data.watch();
+        hanging.turn();
         raise(Event.Turn::new);
         world.agenda.after(settings.pulseNanos() / 2, () -> turn(mine));
     }
@@ -297,6 +301,7 @@ final class Host {
         warden = null;
         data.lost(true);
         disk.lose(draw);
+        hanging.thaw();
         application.powerOff();
         world.oracle.afterPowerOff(this);
         pausedUntil = 0;
@@ -382,6 +387,10 @@ final class Host {
         loops.give(this, new Order(command, false, "called by errd", true, ""));
     }
 
+    boolean failsOver() {
+        return failover;
+    }
+
     void failover(boolean on) {
         failover = on;
         raise(now -> new Event.FailoverSet(now, on));
@@ -406,7 +415,7 @@ final class Host {
         long mine = life;
         world.agenda.after(
                 draw.between(MILLI, draw.oneIn(8) ? 250 * MILLI : 12 * MILLI),
-                () -> sleeper.whenAwake(mine, done));
+                () -> sleeper.whenAwake(mine, () -> hanging.sync(done)));
     }
 
     void exit(boolean forced) {

@@ -35,6 +35,8 @@ public final class Simulation {
     private final Draw photographer;
     private final Operator operator;
     private final boolean operated;
+    private final Draw storage;
+    private final boolean disksHang;
 
     /** The sources from which a step draws what it does. */
     private final List<Draw> choices = new ArrayList<>();
@@ -56,6 +58,10 @@ public final class Simulation {
         hindered = checked && luck.flip();
         operated = checked && seed % 2 != 0;
         operator = new Operator(world, choice());
+        // Not forked, so that the other seeds draw the same numbers with and without hanging disks.
+        storage = new Draw(seed);
+        choices.add(storage);
+        disksHang = world.administered && seed % 5 < 2;
     }
 
     private Draw choice() {
@@ -79,6 +85,8 @@ public final class Simulation {
         hindered = false;
         operated = false;
         operator = new Operator(world, new Draw(1));
+        storage = new Draw(1);
+        disksHang = false;
     }
 
     /**
@@ -155,6 +163,9 @@ public final class Simulation {
             if (rekeyed) {
                 keys.something();
             }
+            if (disksHang) {
+                world.hosts[storage.below(2)].hanging.something(storage);
+            }
             pass(schedule.gap());
             if (paired()) {
                 clientsFindPrimary();
@@ -207,6 +218,7 @@ public final class Simulation {
             host.failover(true);
             host.waitRule("");
             host.data.repair();
+            host.hanging.thaw();
             host.application().obstacles().repair();
         }
         checkers.forEach(Checkers::repair);

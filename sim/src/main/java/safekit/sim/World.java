@@ -160,6 +160,11 @@ final class World {
         return 600 * MILLI;
     }
 
+    /** How long a primary waits for its disk ({@code checktime}). */
+    long checkNanos() {
+        return 3 * timeoutNanos;
+    }
+
     /** Within this time two nodes that serve and hear each other must be one again. */
     long twoServersNanos() {
         return timeoutNanos + 2 * pulseNanos;

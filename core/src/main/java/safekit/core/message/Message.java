@@ -154,6 +154,14 @@ public enum Message {
             E,
             "nfsbox",
             "The disk of the replicated directories fails (<why>): the secondary takes over"),
+    DISK_HANGS(991, E, "nfsbox", "The disk of the replicated directories does not complete writes"),
+    DISK_RESPONDS(
+            992, E, "nfsbox", "The disk of the replicated directories completes writes again"),
+    SECONDARY_DISK_HANGS(
+            993,
+            E,
+            "nfsbox",
+            "The disk has completed no write for <seconds> s (locktimeout): replication to this node stops"),
     OTHER_OWNER(
             911,
             E,

@@ -22,7 +22,8 @@ import safekit.core.generation.Tuple;
  * @param receiver whether the sender will only receive, because it died as PRIM while its peer
  *     could take over
  * @param prim whether the sender is being started by the command {@code prim}
- * @param degraded whether the sender serves without replication after a failure of its own
+ * @param degraded whether the sender serves without replication after a failure of its own; from a
+ *     secondary, whether its disk hangs
  * @param failover whether automatic failover is on at the sender
  * @param bootHolds whether the boot in the sender's tuple still holds
  * @param anchorHolds whether the sender's directories carry its tuple's anchor

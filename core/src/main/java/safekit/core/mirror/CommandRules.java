@@ -47,6 +47,11 @@ final class CommandRules {
         if (!paired || !stable) {
             return "swap needs PRIM Ready and SECOND Ready, not " + s.shown;
         }
+        String hanging = FailRules.hangingSecondary(s);
+        if (hanging != null) {
+            return "swap is refused because the disk of %s hangs; see safekit status"
+                    .formatted(hanging);
+        }
         Beat peer = s.peer;
         boolean takesOver =
                 s.phase == Phase.SECONDARY ? s.failover : peer != null && peer.failover();

@@ -127,6 +127,9 @@ public sealed interface Effect {
     /** Removes the virtual addresses at once, even while a script runs. */
     record DropAddressesNow() implements Effect {}
 
+    /** Fails all requests to the mounts, so that an application that waits for them can stop. */
+    record AbortMounts() implements Effect {}
+
     /** Tells the networks again that the virtual addresses are on this node. */
     record AnnounceAddresses() implements Effect {}
 

@@ -112,6 +112,18 @@ public sealed interface Event {
     /** The disk of a serving node may have lost data that it had accepted. */
     record DiskFailed(long now, String why) implements Event {}
 
+    /**
+     * A test write to the disk of the replicated directories has begun and not completed. It
+     * replaces the previous test write, which has completed.
+     *
+     * @param checkNanos {@code checktime}: how long a primary waits for its disk
+     * @param lockNanos {@code locktimeout}: how long a secondary waits for its disk
+     */
+    record DiskWaits(long now, long checkNanos, long lockNanos) implements Event {}
+
+    /** The test write of {@link DiskWaits} has completed, and no other one is pending. */
+    record DiskResponded(long now) implements Event {}
+
     /** Answers {@link Effect.TestWitness}. */
     record WitnessTested(long now, long token, boolean reached) implements Event {}
 

@@ -1,13 +1,18 @@
 package safekit.core.mirror;
 
+import org.jspecify.annotations.Nullable;
 import safekit.core.message.Message;
 import safekit.core.script.Action;
 
 /**
  * Handles failures on this node that do not pass by themselves: of its extent log, of its disk, or
- * of a change that it must apply (docs/generations.md, section 7).
+ * of a change that it must apply (docs/generations.md, section 7). Also handles a disk that hangs
+ * (docs/decisions/052-hanging-disks.md).
  */
 final class FailRules {
+    private static final String HANGS = "the disk of the replicated directories hangs";
+    private static final long SECOND = 1_000_000_000L;
+
     private FailRules() {}
 
     /**
@@ -146,5 +151,121 @@ final class FailRules {
      */
     private static void doubt(Move move) {
         move.persist(move.s.tuple.doubtful());
+    }
+
+    // ---- a disk that hangs
+
+    static void diskWaits(MirrorState s, Event.DiskWaits waits) {
+        s.diskWait = waits;
+        s.diskWaitSince = s.running;
+    }
+
+    static void diskResponded(Move move) {
+        move.s.diskWait = null;
+        logDiskChange(move);
+    }
+
+    private static void logDiskChange(Move move) {
+        boolean hangs = move.s.diskHangs();
+        if (hangs != move.s.diskHangLogged) {
+            move.s.diskHangLogged = hangs;
+            move.log((hangs ? Message.DISK_HANGS : Message.DISK_RESPONDS).line());
+        }
+    }
+
+    /**
+     * Gives up the role when the disk has hung for too long: a primary after {@code checktime}, a
+     * secondary after {@code locktimeout}. A node that serves alone has nobody to hand over to.
+     */
+    static void diskTurn(Move move) {
+        MirrorState s = move.s;
+        logDiskChange(move);
+        Event.DiskWaits wait = s.diskWait;
+        if (wait == null || !s.diskHangs()) {
+            return;
+        }
+        switch (s.phase) {
+            case PRIMARY, LEAVING, HANDING -> primaryHangs(move, wait.checkNanos());
+            case SECONDARY, RECEIVING, RESIGNING -> secondaryHangs(move, wait.lockNanos());
+            default -> {}
+        }
+    }
+
+    private static void primaryHangs(Move move, long checkNanos) {
+        MirrorState s = move.s;
+        boolean offered = s.phase != Phase.PRIMARY && s.drained && s.closed;
+        boolean swaps = s.swapping || s.phase == Phase.HANDING;
+        // The application cannot stop while its writes hang, so a stop or swap waits less.
+        boolean leaves = swaps || s.ending != null;
+        long limit = leaves ? Math.min(checkNanos, s.settings.timeoutNanos()) : checkNanos;
+        boolean standby = swaps ? secondaryIsHealthy(s) : standbyIsReady(s);
+        if (standby && !offered && s.diskWaitNanos() >= limit) {
+            handOver(move);
+        }
+    }
+
+    /** Without a primary that is heard, this node keeps its right to take over after the hang. */
+    private static void secondaryHangs(Move move, long lockNanos) {
+        if (move.s.diskWaitNanos() >= lockNanos && !Silence.isDoubt(move) && !move.s.accepted) {
+            move.log(Message.SECONDARY_DISK_HANGS.line(move.s.diskWaitNanos() / SECOND));
+            LeaveRules.restart(move, HANGS, Action.stopwait);
+        }
+    }
+
+    /**
+     * Ends a swap that has timed out. If this node's own disk hangs, the secondary has the only
+     * usable copy and must not be dropped.
+     */
+    static void swapTimedOut(Move move) {
+        if (move.s.diskHangs() && secondaryIsHealthy(move.s)) {
+            handOver(move);
+        } else {
+            SwapRules.giveUp(move, "the secondary did not confirm");
+        }
+    }
+
+    /**
+     * Stops serving as after a disk failure. The secondary has every acknowledged write, and its
+     * data wins because this node doubts its own.
+     */
+    private static void handOver(Move move) {
+        move.log(
+                Message.DISK_FAILED.line("no write for " + move.s.diskWaitNanos() / SECOND + " s"));
+        doubt(move);
+        LeaveRules.stopServing(move, HANGS);
+        move.add(new Effect.AbortMounts());
+    }
+
+    /** Whether this primary's secondary is healthy and would take over by itself. */
+    static boolean standbyIsReady(MirrorState s) {
+        return secondaryIsHealthy(s) && s.peer != null && s.peer.failover();
+    }
+
+    private static boolean secondaryIsHealthy(MirrorState s) {
+        Beat peer = s.peer;
+        return peer != null
+                && peer.grant()
+                && peer.session() == s.session
+                && !peer.degraded()
+                && !s.dropping
+                && s.pending == MirrorState.Pending.NONE
+                && !s.missesHeartbeats();
+    }
+
+    /** The name of the secondary if its disk hangs; null otherwise. */
+    static @Nullable String hangingSecondary(MirrorState s) {
+        if (s.phase == Phase.SECONDARY) {
+            return s.diskHangs() ? s.settings.name() : null;
+        }
+        return s.peer != null && s.peer.degraded() ? s.settings.peerName() : null;
+    }
+
+    /**
+     * Whether this task must wait for the disk. The kernel keeps a process alive while one of its
+     * writes hangs, so safeadmin could not stand in for it. Therefore a run does not end before the
+     * disk responds, and the process keeps answering its peer.
+     */
+    static boolean holds(MirrorState s, Task task) {
+        return s.diskWait != null && task.equals(new Task.Reach(Task.Milestone.STOPPED));
     }
 }

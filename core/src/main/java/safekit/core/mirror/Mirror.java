@@ -64,6 +64,8 @@ public final class Mirror {
             case Event.Stalled stalled -> ServeRules.stalled(move, stalled);
             case Event.ReplicationFailed failed -> FailRules.replicationFailed(move, failed.why());
             case Event.DiskFailed failed -> FailRules.diskFailed(move, failed.why());
+            case Event.DiskWaits waits -> FailRules.diskWaits(move.s, waits);
+            case Event.DiskResponded _ -> FailRules.diskResponded(move);
             case Event.WitnessTested tested -> Silence.witnessed(move, tested);
             case Event.TaskEnded ended -> TaskRules.ended(move, ended);
             case Event.Ordered ordered -> CommandRules.ordered(move, ordered);
@@ -90,6 +92,7 @@ public final class Mirror {
             RivalRules.tell(move);
         }
         TaskRules.turn(move);
+        FailRules.diskTurn(move);
         switch (s.phase) {
             case ASKING -> StartRules.turn(move, pulse);
             case ALONE -> SendRules.turn(move);

@@ -231,6 +231,15 @@ public final class MirrorState implements Cloneable {
     /** The checkpoint that a stopping secondary waits for; 0 = none has begun. */
     long lastCheckpoint;
 
+    // The disk of the replicated directories.
+    /** The pending test write; null when there is none. */
+    Event.@Nullable DiskWaits diskWait;
+
+    long diskWaitSince;
+
+    /** Whether the log has reported that the disk hangs. */
+    boolean diskHangLogged;
+
     // Stopping and swapping.
     @Nullable Ending ending;
     boolean swapWanted;
@@ -449,6 +458,35 @@ public final class MirrorState implements Cloneable {
     /** Whether this node serves without replication after a failure of its own. */
     public boolean degraded() {
         return degraded;
+    }
+
+    /** How long the pending test write has waited for the disk; 0 when none is pending. */
+    public long diskWaitNanos() {
+        return diskWait == null ? 0 : running - diskWaitSince;
+    }
+
+    /** Whether a test write has waited for so long that the disk counts as hanging. */
+    public boolean diskHangs() {
+        return diskWaitNanos() >= settings.hangNanos();
+    }
+
+    /** Whether this primary has a secondary that would take over and whose disk responds. */
+    public boolean standbyIsReady() {
+        return FailRules.standbyIsReady(this);
+    }
+
+    public Settings settings() {
+        return settings;
+    }
+
+    /** Whether so many heartbeats are missing that the peer may have failed. */
+    public boolean missesHeartbeats() {
+        return peerSilenceNanos() >= settings.doubtNanos();
+    }
+
+    /** How long the peer has given no sign of life. */
+    public long peerSilenceNanos() {
+        return running - Silence.lastSign(this);
     }
 
     /** Whether an administrator's command made this node serve. */

@@ -168,7 +168,7 @@ final class Move {
                 s.grant,
                 s.receiver,
                 asksAsPrim(),
-                s.degraded,
+                s.degraded || (s.phase == Phase.SECONDARY && s.diskHangs()),
                 s.failover,
                 bootHolds(),
                 s.anchorHolds,

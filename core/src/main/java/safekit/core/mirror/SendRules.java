@@ -18,7 +18,8 @@ final class SendRules {
         boolean free = s.phase == Phase.ALONE && s.reintegration == MirrorState.Reintegration.NONE;
         boolean captures = s.pending == MirrorState.Pending.CAPTURE;
         boolean fit = free && !captures && !s.frozen && !s.degraded && s.ending == null;
-        if (!fit) {
+        // A copy that this node cannot finish would destroy the receiver's usable data.
+        if (!fit || s.diskHangs()) {
             move.because("a join is not answered in " + s.phase);
             return;
         }

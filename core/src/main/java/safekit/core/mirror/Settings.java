@@ -135,6 +135,19 @@ public record Settings(
         return Math.min(timeoutNanos / 3, Math.max(3 * pulseNanos, 1));
     }
 
+    /**
+     * How long a test write must wait before the disk counts as hanging: five seconds, but at most
+     * half of the timeout, so that a hang is known before a swap times out.
+     */
+    public long hangNanos() {
+        return Math.min(5_000_000_000L, timeoutNanos / 2);
+    }
+
+    /** The longest time between two test writes to the disk. */
+    public long probeNanos() {
+        return Math.min(2_000_000_000L, timeoutNanos / 4);
+    }
+
     /** If more time than this passes between two turns, the process was paused. */
     long pauseNanos() {
         return pulseNanos;

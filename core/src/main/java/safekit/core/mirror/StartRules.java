@@ -143,10 +143,10 @@ final class StartRules {
 
     /**
      * Whether the start must wait: a failover rule is true or cannot be decided yet, or the disk
-     * has just failed.
+     * has just failed or hangs.
      */
     private static boolean isHeld(MirrorState s) {
-        return s.untested || !s.waitRule.isEmpty() || ObstacleRules.pauses(s);
+        return s.untested || !s.waitRule.isEmpty() || ObstacleRules.pauses(s) || s.diskHangs();
     }
 
     private static void decideInSilence(Move move) {

@@ -98,7 +98,7 @@ final class SwapRules {
         long waited = s.running - s.handingSince;
         if (!offered) {
             if (waited > s.settings.timeoutNanos()) {
-                giveUp(move, "the secondary did not confirm");
+                FailRules.swapTimedOut(move);
             }
             return;
         }

@@ -17,7 +17,7 @@ final class TaskRules {
         s.tasks = ScriptRows.withoutPointless(s.tasks);
         while (s.task == null && !s.tasks.isEmpty()) {
             Task first = s.tasks.getFirst();
-            if (ObstacleRules.holds(s, first)) {
+            if (ObstacleRules.holds(s, first) || FailRules.holds(s, first)) {
                 return;
             }
             s.tasks = s.tasks.subList(1, s.tasks.size());

@@ -169,6 +169,13 @@ final class VerbRules {
     private static void offered(Move move, Beat beat, boolean mySession) {
         MirrorState s = move.s;
         boolean candidate = s.phase == Phase.SECONDARY && mySession && s.ending == null;
+        if (candidate && s.grant && s.diskHangs() && !s.accepted) {
+            // This node could not take over. After a refusal the primary can be started again.
+            if (s.diskWaitNanos() >= s.settings.timeoutNanos()) {
+                move.send(Verb.REFUSE, beat.nonce(), beat.incarnation());
+            }
+            return;
+        }
         if (candidate && s.grant) {
             s.accepted = s.failover;
             move.send(s.failover ? Verb.ACCEPT : Verb.KEEP, beat.nonce(), beat.incarnation());

@@ -2,6 +2,7 @@ package safekit.core.status;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 
@@ -21,7 +22,11 @@ final class Absence {
                     "rfs_syncat_wait",
                     "it waits for the time at which it is synchronized",
                     "rfs_notuptodate_server",
-                    "the other node may have newer data");
+                    "the other node may have newer data",
+                    DiskProblems.RULE,
+                    "its disk hangs",
+                    StaleState.KILLED,
+                    "its process was killed and has not exited yet");
 
     private Absence() {}
 
@@ -29,9 +34,18 @@ final class Absence {
         return end == Condition.End.ORDERED || end == Condition.End.NEVER_RAN;
     }
 
+    /** Whether the node reports by itself why it takes no part, so that nothing need be added. */
+    static boolean explainsItself(Condition condition) {
+        return condition.rule().equals(DiskProblems.RULE)
+                || condition.rule().equals(StaleState.KILLED);
+    }
+
     static Matter of(Judgement.Seen seen, String node, Condition condition, Matter.Level level) {
         if (condition.is(ModuleState.STOP)) {
             return stopped(seen, node, condition, level);
+        }
+        if (explainsItself(condition)) {
+            return seen.matter(level, "%s waits".formatted(node), waitsFor(condition));
         }
         if (condition.state().substate() == Substate.Transient) {
             return seen.matter(
@@ -57,18 +71,36 @@ final class Absence {
                     seen.matter(
                             level,
                             "%s does not run it".formatted(node),
-                            "An administrator stopped it there.",
+                            stopCause(condition).orElse("An administrator stopped it there."),
                             seen.step(node, "start"));
             default ->
                     seen.matter(
                             level,
                             "%s does not run it".formatted(node),
-                            condition.why().isEmpty()
-                                    ? "It ended by itself; its log says why."
-                                    : "It ended by itself: " + sentence(condition.why()),
+                            stopCause(condition)
+                                    .orElse(
+                                            condition.why().isEmpty()
+                                                    ? "It ended by itself; its log says why."
+                                                    : "It ended by itself: "
+                                                            + sentence(condition.why())),
                             seen.step(node, "log"),
                             seen.step(node, "start"));
         };
+    }
+
+    /** The cause of a stop that {@link Condition#end} alone would describe wrongly. */
+    static Optional<String> stopCause(Condition condition) {
+        if (condition.rule().equals(Condition.START_REFUSED)) {
+            return Optional.of(
+                    "Its automatic start was refused and is retried: " + sentence(condition.why()));
+        }
+        if (condition.rule().equals(Condition.SHUTDOWN)) {
+            return Optional.of(
+                    "It was stopped by a shutdown: a reboot, a restart or upgrade of safeadmin, or safekit shutdown.");
+        }
+        // The module is not meant to run, but its last run did not end with a stop command.
+        boolean unordered = condition.end() == Condition.End.ORDERED && !condition.why().isEmpty();
+        return unordered ? Optional.of("It ended: " + sentence(condition.why())) : Optional.empty();
     }
 
     /** A sentence about what a module in WAIT NotReady waits for. */

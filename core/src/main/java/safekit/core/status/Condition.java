@@ -15,12 +15,17 @@ import safekit.core.generation.Tuple;
  * @param copy how good the data in its replicated directories is
  * @param percent how much of the data is copied to this node; -1 when nothing is copied or nobody
  *     knows
- * @param rule the failover rule that holds the module in WAIT, or an empty text
+ * @param rule the failover rule that holds the module in WAIT; for a stopped module, a label for
+ *     the cause of the stop; or an empty text
  * @param end how a stopped module came to its end
  * @param why the last words of a module that ended by itself, or an empty text
  */
 public record Condition(
         DisplayState state, Copy copy, int percent, String rule, End end, String why) {
+    // Labels instead of new values of End, which nodes of an earlier version could not parse.
+    static final String SHUTDOWN = "shutdown";
+    static final String START_REFUSED = "start_refused";
+
     private static final int LONGEST_WHY = 130;
     private static final DisplayState STOPPED =
             new DisplayState(ModuleState.STOP, Substate.NotReady);
@@ -84,6 +89,16 @@ public record Condition(
     /** The condition of a module without a process. */
     public static Condition stopped(Copy copy, End end, String why) {
         return new Condition(STOPPED, copy, -1, "", end, why);
+    }
+
+    /** The condition of a module that was stopped by a shutdown of all modules or of safeadmin. */
+    public static Condition shutDown(Copy copy) {
+        return new Condition(STOPPED, copy, -1, SHUTDOWN, End.ORDERED, "");
+    }
+
+    /** The condition of a module that safeadmin tries to start and cannot, for this reason. */
+    public static Condition startRefused(Copy copy, String why) {
+        return new Condition(STOPPED, copy, -1, START_REFUSED, End.BY_ITSELF, why);
     }
 
     /** The condition as a text for the other nodes; {@link #parse} reads it. */

@@ -81,11 +81,14 @@ final class MirrorJudge {
             Condition condition = condition(other);
             if (condition.is(ModuleState.SECOND) && condition.isReady()) {
                 safe = there.is(ModuleState.PRIM);
+                if (!safe) {
+                    matters.add(unconfirmed(server, other));
+                }
             } else if (condition.is(ModuleState.SECOND)) {
                 matters.add(copied(other, condition));
             } else if (condition.rule().equals("degraded_server")) {
                 matters.add(degraded(server));
-            } else {
+            } else if (!Absence.explainsItself(condition)) {
                 matters.add(Absence.of(seen, other, condition, Level.ATTENTION));
             }
         }
@@ -99,6 +102,15 @@ final class MirrorJudge {
             }
         }
         return safe;
+    }
+
+    /** The two nodes report states that do not fit together, so one report is out of date. */
+    private Matter unconfirmed(String server, String secondary) {
+        return seen.matter(
+                Level.ATTENTION,
+                "%s does not report %s as its secondary".formatted(server, secondary),
+                "A resync is just ending, or the primary has just dropped the secondary.",
+                seen.step(server, "waitstate PRIM"));
     }
 
     private Matter copied(String node, Condition condition) {
@@ -188,7 +200,9 @@ final class MirrorJudge {
         boolean meant = all && !nodes(each -> Absence.isMeant(each.end())).isEmpty();
         List<String> newest = nodes(each -> each.copy() == Copy.GOOD);
         if (!seen.conditions().isEmpty()) {
-            matters.add(start(meant ? Level.ATTENTION : Level.DOWN, newest, all));
+            Matter advice = start(meant ? Level.ATTENTION : Level.DOWN, newest, all);
+            matters.add(advice);
+            refusedStarts(advice);
         }
         boolean same =
                 seen.conditions().size() > 1 && nodes(each -> each.copy() != Copy.SAME).isEmpty();
@@ -197,6 +211,16 @@ final class MirrorJudge {
                 : newest.size() == 1
                         ? "newest on " + newest.getFirst()
                         : isNew() ? "none yet" : "not known";
+    }
+
+    /** Reports each refused start whose reason the advice does not give already. */
+    private void refusedStarts(Matter advice) {
+        for (String node : nodes(each -> each.rule().equals(Condition.START_REFUSED))) {
+            Matter refusal = Absence.of(seen, node, condition(node), Level.ATTENTION);
+            if (!advice.cause().contains(refusal.cause())) {
+                matters.add(refusal);
+            }
+        }
     }
 
     /** Says that no node serves, as far as is known: a silent node may serve. */
@@ -254,7 +278,10 @@ final class MirrorJudge {
     }
 
     private String reason(String node) {
-        Condition condition = condition(node);
+        return Absence.stopCause(condition(node)).orElseGet(() -> reason(condition(node)));
+    }
+
+    private static String reason(Condition condition) {
         return condition.end() == End.BY_ITSELF
                 ? condition.why().isEmpty()
                         ? "It ended by itself there; its log says why."

@@ -10,9 +10,10 @@ import safekit.core.message.Message;
  * How a module came to STOP.
  *
  * @param ordered whether somebody gave the order
+ * @param shutdown whether the order was to shut all modules down, as when safeadmin stops
  * @param reason what the log tells about it, without a full stop; may be empty
  */
-public record Ending(boolean ordered, String reason) {
+public record Ending(boolean ordered, boolean shutdown, String reason) {
     /** Messages that tell what happened, but not why. */
     private static final Set<Integer> CONSEQUENCES =
             Set.of(
@@ -41,10 +42,14 @@ public record Ending(boolean ordered, String reason) {
         String why = "";
         String script = "";
         boolean ordered = false;
+        boolean shutdown = false;
         for (LogLine line : chain) {
             ordered |=
                     line.key() == Message.ACTION_CALLED.key()
                             && line.text().matches("Action (stop|forcestop|shutdown) (?s:.*)");
+            shutdown |=
+                    line.key() == Message.ACTION_CALLED.key()
+                            && line.text().startsWith("Action shutdown ");
             boolean tells = line.level() == Level.E || line.level() == Level.C;
             if (tells && SCRIPTS.contains(line.key())) {
                 script = script.isEmpty() ? line.text() : script;
@@ -53,6 +58,6 @@ public record Ending(boolean ordered, String reason) {
             }
         }
         String reason = why.isEmpty() ? script : why;
-        return new Ending(ordered, reason.strip().replaceFirst("\\.$", ""));
+        return new Ending(ordered, shutdown, reason.strip().replaceFirst("\\.$", ""));
     }
 }

@@ -48,6 +48,37 @@ class JudgementTest {
     }
 
     @Test
+    void all_is_well_only_beside_data_that_is_safe() {
+        for (Condition secondary :
+                List.of(SECOND, runs(ModuleState.SECOND, Substate.Transient, Copy.MIXED))) {
+            for (Condition primary : List.of(PRIM, ALONE)) {
+                StatusReport report = mirror(primary, secondary);
+                assertThat(report.exitCode() == 0).isEqualTo(report.modules().getFirst().safe());
+            }
+        }
+    }
+
+    @Test
+    void no_administrator_is_blamed_for_a_shutdown_or_a_refused_start() {
+        assertThat(only(mirror(ALONE, Condition.shutDown(Copy.OLD))).cause())
+                .contains("upgrade of safeadmin");
+        assertThat(
+                        only(mirror(
+                                        ALONE,
+                                        Condition.stopped(Copy.OLD, End.ORDERED, "prim refused")))
+                                .cause())
+                .isEqualTo("It ended: prim refused.");
+        Condition refused = Condition.startRefused(Copy.SAME, "/srv/data is missing");
+        for (Condition other : List.of(ALONE, waits(Copy.SAME), Condition.shutDown(Copy.SAME))) {
+            assertThat(mirror(other, refused).matters())
+                    .extracting(Matter::cause)
+                    .contains(
+                            "Its automatic start was refused and is retried: /srv/data is missing.")
+                    .noneMatch(cause -> cause.contains("administrator"));
+        }
+    }
+
+    @Test
     void the_secondary_ended_by_itself() {
         StatusReport report =
                 mirror(ALONE, Condition.stopped(Copy.SAME, End.BY_ITSELF, "/srv/data is a link"));

@@ -14,7 +14,13 @@ class EndingTest {
                         List.of(
                                 Message.ACTION_CALLED.line("stop", "root"),
                                 Message.LOCAL_STATE.line("STOP NotReady")));
-        assertThat(ending).isEqualTo(new Ending(true, ""));
+        assertThat(ending).isEqualTo(new Ending(true, false, ""));
+    }
+
+    @Test
+    void a_shutdown_is_told_from_a_stop() {
+        assertThat(Ending.of(List.of(Message.ACTION_CALLED.line("shutdown", "root"))).shutdown())
+                .isTrue();
     }
 
     @Test
@@ -28,7 +34,9 @@ class EndingTest {
                                 Message.SCRIPT_FAILED.line("stop_prim", 1),
                                 Message.LOCAL_STATE.line("STOP NotReady")));
         assertThat(ending)
-                .isEqualTo(new Ending(false, "Replication does not start: /srv/data is a link"));
+                .isEqualTo(
+                        new Ending(
+                                false, false, "Replication does not start: /srv/data is a link"));
     }
 
     @Test

@@ -52,6 +52,8 @@ record Act(int number, Kind kind, int node, int choice, boolean both, Then then)
         REBOOT(true),
         POWER_OFF(true),
         POWER_ON(true),
+        /** Freezes the disk of a node for a while, see {@link Freeze}. */
+        FREEZE_DISK(true),
         CUT_ALL(true),
         CUT_ONE_LAN(true),
         HEAL(true),

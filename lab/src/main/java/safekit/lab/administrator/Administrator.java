@@ -209,6 +209,10 @@ final class Administrator {
                 situation.power(act.node(), false);
                 node.host().powerOff();
             }
+            case FREEZE_DISK -> {
+                situation.disturbs(act.node());
+                Freeze.of(node, pair.nodes(), act.choice());
+            }
             case RESTART_INTERFACE -> restartInterface(act, node);
             default -> throw new IllegalArgumentException(act.toString());
         }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.linux.file.LowerTree;
@@ -178,6 +179,14 @@ public final class FuseMount implements Closeable {
      */
     @Override
     public void close() throws IOException {
+        close(() -> false);
+    }
+
+    /**
+     * Like {@link #close()}, but keeps waiting for the threads while the disk below hangs. Ending
+     * the process would not help then: the kernel does not release a thread that waits for a disk.
+     */
+    public void close(BooleanSupplier diskHangs) throws IOException {
         if (!unmount()) {
             detach();
             abort();
@@ -186,7 +195,7 @@ public final class FuseMount implements Closeable {
             if (!session.awaitEnd(AT_ONCE)) { // Another mount namespace may still hold a copy.
                 abort();
             }
-            if (!session.awaitEnd(END)) {
+            if (!workersEnd(diskHangs)) {
                 throw new IOException(
                         directory + ": a request is still served after " + END.toSeconds() + " s");
             }
@@ -196,6 +205,17 @@ public final class FuseMount implements Closeable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private boolean workersEnd(BooleanSupplier diskHangs) throws InterruptedException {
+        boolean hung;
+        do {
+            hung = diskHangs.getAsBoolean();
+            if (session.awaitEnd(END)) {
+                return true;
+            }
+        } while (hung || diskHangs.getAsBoolean());
+        return false;
     }
 
     private boolean unmount(boolean evenWhileUsed) throws IOException {

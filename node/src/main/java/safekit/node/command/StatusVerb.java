@@ -5,11 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import safekit.core.compare.Difference;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.farm.MemberTable;
-import safekit.core.local.LocalMessage.Request;
 import safekit.core.status.Condition;
 import safekit.core.status.Judgement;
 import safekit.core.status.Matter;
@@ -23,6 +21,7 @@ import safekit.node.install.Modules;
 import safekit.node.local.Answer;
 import safekit.node.local.CommandFailed;
 import safekit.node.supervision.ModuleCalls;
+import safekit.node.supervision.PulseRequests;
 import safekit.node.table.KnownNodes;
 import safekit.node.table.ModuleConditions;
 
@@ -78,7 +77,8 @@ public final class StatusVerb {
             MemberTable table = tables.get(node);
             if (node.equals(applied.ownNode())) {
                 conditions.refreshProblems();
-                Map<String, String> running = running();
+                Map<String, String> running =
+                        PulseRequests.ask(questions, modules.configured(), conditions::unanswered);
                 all.add(new Member(node, "", own(running), conditions.problems(running)));
             } else if (table == null) {
                 String why = silent.getOrDefault(node, "nothing is heard of it");
@@ -105,15 +105,7 @@ public final class StatusVerb {
 
     /** The modules of this node, each with its condition at this moment. */
     List<Member.ConfiguredModule> own() throws IOException {
-        return own(running());
-    }
-
-    private Map<String, String> running() throws IOException {
-        var running = new TreeMap<String, String>();
-        for (String name : modules.configured()) {
-            running.put(name, said(name));
-        }
-        return running;
+        return own(PulseRequests.ask(questions, modules.configured(), _ -> ""));
     }
 
     private List<Member.ConfiguredModule> own(Map<String, String> running) {
@@ -130,26 +122,6 @@ public final class StatusVerb {
                             }
                         });
         return known;
-    }
-
-    /**
-     * What the module's process says about its condition and problems; empty when none runs or it
-     * does not answer yet.
-     */
-    private String said(String module) {
-        var text = new StringBuilder();
-        try {
-            // The process looks at the application first. One that is still starting refuses that.
-            int _ = questions.ask(module, Request.of("safeadmin", "refresh"), _ -> {});
-            int _ =
-                    questions.ask(
-                            module,
-                            Request.of("safeadmin", "pulse"),
-                            output -> text.append(output.text()));
-        } catch (IOException notYet) {
-            return "";
-        }
-        return text.toString().lines().skip(1).collect(Collectors.joining("\n"));
     }
 
     /**

@@ -29,6 +29,7 @@ import safekit.core.mirror.Order;
 import safekit.core.mirror.Phase;
 import safekit.core.mirror.Task;
 import safekit.core.script.ScriptTable;
+import safekit.core.status.StaleState;
 import safekit.core.wire.ResourcesCodec;
 import safekit.linux.clock.BootClock;
 import safekit.node.address.Addresses;
@@ -59,6 +60,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
     private final PeerHardware hardware;
     private final StreamFigures figures;
     private final CopyResources copy;
+    private final DiskWatch disk;
     private final StoredRivalKey rivalKey;
     private @Nullable Heartbeats heartbeats;
     private @Nullable RefusedTraffic refused;
@@ -87,6 +89,9 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
         hardware = new PeerHardware(setup.home(), sender);
         figures = new StreamFigures(parts.board(), means.replication()::figures);
         copy = new CopyResources(parts.board(), means.replication()::progress);
+        disk =
+                new DiskWatch(
+                        means.replication().probe(), setup.config().replication(), parts, loop);
         rivalKey =
                 new StoredRivalKey(
                         setup.home().userVar().resolve("rival.key"),
@@ -259,6 +264,8 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
         copy.show(System.nanoTime());
         peer.tell(parts.board().snapshot(), System.nanoTime());
         hardware.tell(System.nanoTime());
+        disk.turned(state);
+        parts.problems().replace("heartbeats", StaleState.ofPeer(parts.home().name(), state));
         evaluate();
         orders.follow(parts);
         parts.turned(state.shown(), ScriptTable.Options.MIRROR);

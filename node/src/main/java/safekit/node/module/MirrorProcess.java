@@ -15,6 +15,7 @@ import safekit.core.mirror.Event;
 import safekit.core.mirror.MirrorState;
 import safekit.core.mirror.Order;
 import safekit.core.status.Condition;
+import safekit.core.status.DiskProblems;
 import safekit.core.volume.ReplicationFailure;
 import safekit.linux.clock.BootId;
 import safekit.node.address.Addresses;
@@ -193,7 +194,9 @@ final class MirrorProcess implements ModuleProcess {
                         : Condition.copy(
                                 state.tuple(), board.value("rfs.uptodate").equals(Resources.UP)),
                 copies ? Integer.parseInt(percent.substring(0, percent.length() - 1)) : -1,
-                state.waitsFor());
+                state.diskHangs() && !state.phase().hasRole()
+                        ? DiskProblems.RULE
+                        : state.waitsFor());
     }
 
     @Override

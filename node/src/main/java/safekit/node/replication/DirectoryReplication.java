@@ -3,6 +3,7 @@ package safekit.node.replication;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -26,6 +27,7 @@ import safekit.linux.process.OpenPaths;
 import safekit.linux.process.ProcessEntry;
 import safekit.node.report.Journal;
 import safekit.node.setup.ModuleSetup;
+import safekit.replication.DiskProbe;
 import safekit.replication.ReplicatedDirectories;
 import safekit.replication.ReplicationEngine;
 import safekit.replication.quarantine.Quarantines;
@@ -47,6 +49,7 @@ public final class DirectoryReplication implements Replication {
     private final String module;
     private final QuarantineOrders quarantines;
     private final ReplicatedDirectories served;
+    private final DiskProbe probe;
     private @Nullable ReplicationEngine engine;
     private final FuseOptions options;
     private final int directories;
@@ -84,6 +87,7 @@ public final class DirectoryReplication implements Replication {
         if (tuple.get().guarded()) {
             served.fence();
         }
+        probe = served.probe(Duration.ofNanos(setup.settings().probeNanos()));
     }
 
     @Override
@@ -147,6 +151,7 @@ public final class DirectoryReplication implements Replication {
             case Effect.Confirm(long session, long number) -> to.confirm(session, number);
             case Effect.Retire(long token) -> to.retire(token);
             case Effect.Reopen _ -> to.reopen();
+            case Effect.AbortMounts _ -> served.abort();
             case Effect.WriteAnchor(long anchor, long previous) -> anchor(anchor, previous);
             default -> Check.that(false, "no effect of the replication: " + effect);
         }
@@ -271,6 +276,7 @@ public final class DirectoryReplication implements Replication {
      */
     @Override
     public void check() throws IOException {
+        probe.awaitFirstRound();
         warnOfUsers();
         for (int i = 0; i < directories; i++) {
             for (String way : rfs.directories().get(i).mustExist()) {
@@ -280,6 +286,11 @@ public final class DirectoryReplication implements Replication {
                 }
             }
         }
+    }
+
+    @Override
+    public Optional<DiskProbe> probe() {
+        return Optional.of(probe);
     }
 
     @Override
@@ -327,7 +338,7 @@ public final class DirectoryReplication implements Replication {
      */
     @Override
     public void unmount() throws IOException {
-        served.unmount();
+        served.unmount(() -> probe.pending().isPresent());
         if (!tuple.get().guarded()) {
             for (int i = 0; i < directories; i++) {
                 boolean _ = Fence.lift(served.path(i));
@@ -338,6 +349,7 @@ public final class DirectoryReplication implements Replication {
     /** Closes the engine before the directories, because it reads them until its end. */
     @Override
     public void close() {
+        probe.close();
         try {
             unmount();
             if (engine != null) {

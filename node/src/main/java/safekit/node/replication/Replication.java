@@ -9,6 +9,7 @@ import safekit.core.generation.Tuple;
 import safekit.core.mirror.Effect;
 import safekit.core.mirror.Event;
 import safekit.node.setup.ModuleSetup;
+import safekit.replication.DiskProbe;
 import safekit.replication.settings.CopyProgress;
 import safekit.replication.settings.Figures;
 
@@ -42,8 +43,8 @@ public interface Replication extends AutoCloseable {
     /**
      * Carries out one of these effects: SendControl, OpenStream, CloseStream, Acknowledge, Track,
      * ForgetLogs, Copy, Receive, Lead, Follow, EndSession, Settle, Capture, Drain, Checkpoint,
-     * Confirm, Retire, Reopen, WriteAnchor, TellStreamFails; and SendBeat, which goes to the stream
-     * as a pulse when it is connected.
+     * Confirm, Retire, Reopen, AbortMounts, WriteAnchor, TellStreamFails; and SendBeat, which goes
+     * to the stream as a pulse when it is connected.
      */
     void execute(Effect effect);
 
@@ -77,6 +78,11 @@ public interface Replication extends AutoCloseable {
      * calls it.
      */
     default void check() throws IOException {}
+
+    /** The probe of the disks that hold the replicated directories. */
+    default Optional<DiskProbe> probe() {
+        return Optional.empty();
+    }
 
     /**
      * Copies this node's files to the quarantine before its first resync, or fails with the reason.

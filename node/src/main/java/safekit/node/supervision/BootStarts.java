@@ -142,6 +142,7 @@ public final class BootStarts {
     /** Called when somebody stops the module. After this it no longer starts by itself. */
     public synchronized void cancel(ModuleHome module) throws IOException {
         awaited.remove(module.name());
+        supervisor.settings().sight().startCancelled(module.name());
         Files.deleteIfExists(file(module));
     }
 
@@ -184,6 +185,10 @@ public final class BootStarts {
             }
             cancel(modules.required(name));
         } catch (IOException | CommandFailed e) {
+            String reason =
+                    String.valueOf(e.getMessage())
+                            .replace("the module " + name + " cannot start: ", "");
+            supervisor.settings().sight().startRefused(name, reason);
             LOG.log(ERROR, "module {0} does not start yet: {1}", name, e);
             Future<?> _ = later.schedule(() -> start(name), RETRY_SECONDS, TimeUnit.SECONDS);
         }

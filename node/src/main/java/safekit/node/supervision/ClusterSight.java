@@ -1,12 +1,17 @@
 package safekit.node.supervision;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import safekit.core.status.Condition;
+import safekit.core.status.StaleState;
 
 /**
  * Connects the processes of modules with what safeadmin knows of the cluster. They are told which
@@ -36,6 +41,14 @@ public final class ClusterSight {
 
     private volatile Runnable moved = () -> {};
 
+    /** The processes that have stopped answering. */
+    private final Map<String, Silence> silent = new ConcurrentHashMap<>();
+
+    /** Why the automatic start of a module is refused, while it is retried. */
+    private final Map<String, String> refusals = new ConcurrentHashMap<>();
+
+    private record Silence(long sinceNanos, boolean killed) {}
+
     private record Told(Thread by, String cluster) {}
 
     /**
@@ -61,6 +74,7 @@ public final class ClusterSight {
     /** From now on this thread speaks with the process of the module. News wakes it. */
     void begins(String module, Thread by) {
         processes.put(module, new Told(by, UNKNOWN));
+        refusals.remove(module);
     }
 
     /** Takes an answer of the module's process. */
@@ -72,9 +86,40 @@ public final class ClusterSight {
             }
         }
         // A process of an older version does not send the second line.
-        if (lines.length == 2 && !lines[1].equals(conditions.put(module, lines[1]))) {
+        boolean changed = lines.length == 2 && !lines[1].equals(conditions.put(module, lines[1]));
+        if (silent.remove(module) != null || changed) {
             moved.run();
         }
+    }
+
+    /**
+     * Notes that the process of the module has not answered since this time of {@link
+     * System#nanoTime}.
+     *
+     * @param killed whether it was killed for that; the kernel may keep it while a disk hangs
+     */
+    void isSilent(String module, long sinceNanos, boolean killed) {
+        silent.put(module, new Silence(sinceNanos, killed));
+        moved.run();
+    }
+
+    /** The text of {@link #conditions} for a process that has just failed to answer in time. */
+    public String unanswered(String module) {
+        var justNow = new Silence(System.nanoTime() - PulseRequests.TIMEOUT.toNanos(), false);
+        return outdated(module, silent.getOrDefault(module, justNow));
+    }
+
+    /** The last report of a silent process and its age; empty when it has not reported yet. */
+    private String outdated(String module, Silence silence) {
+        String report = conditions.getOrDefault(module, "");
+        Condition last = Condition.parse(report.lines().findFirst().orElse(""));
+        if (last == null) {
+            return "";
+        }
+        Duration age = Duration.ofNanos(System.nanoTime() - silence.sinceNanos());
+        return (silence.killed() ? StaleState.killed(last).print() : report)
+                + "\n"
+                + StaleState.ofProcess(module, last, age, silence.killed()).print();
     }
 
     /**
@@ -82,7 +127,9 @@ public final class ClusterSight {
      * line for each {@link safekit.core.status.ReportedProblem}.
      */
     public Map<String, String> conditions() {
-        return Map.copyOf(conditions);
+        var all = new TreeMap<>(conditions);
+        silent.forEach((module, silence) -> all.put(module, outdated(module, silence)));
+        return all;
     }
 
     private void reaches(String module, String cluster) {
@@ -94,6 +141,25 @@ public final class ClusterSight {
         }
     }
 
+    /** Notes why an automatic start of the module has failed. */
+    void startRefused(String module, String reason) {
+        if (!reason.equals(refusals.put(module, reason))) {
+            moved.run();
+        }
+    }
+
+    /** Notes that the module is no longer to be started automatically. */
+    void startCancelled(String module) {
+        if (refusals.remove(module) != null) {
+            moved.run();
+        }
+    }
+
+    /** Why the automatic start of the module is refused; null when it is not. */
+    public @Nullable String startRefusal(String module) {
+        return refusals.get(module);
+    }
+
     /** Whether a process of the module runs. */
     public boolean runs(String module) {
         return processes.containsKey(module);
@@ -103,6 +169,7 @@ public final class ClusterSight {
     void ends(String module) {
         processes.remove(module);
         conditions.remove(module);
+        silent.remove(module);
         moved.run();
     }
 

@@ -20,7 +20,7 @@ public record Endings(Records records) {
                         .reduce((_, later) -> later)
                         .filter(line -> line.text().contains("STOP"))
                         .isPresent();
-        return stopped ? Ending.of(chain) : new Ending(false, "");
+        return stopped ? Ending.of(chain) : new Ending(false, false, "");
     }
 
     /**

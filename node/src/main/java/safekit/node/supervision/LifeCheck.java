@@ -14,14 +14,15 @@ import safekit.node.local.LocalConnection;
 /**
  * Asks a module process again and again whether it lives, and has it killed when it has not
  * answered for too long. With each question it tells the process what is known of the cluster, and
- * it asks at once when that changes. A new process may take ten times as long for its first answer.
+ * it asks at once when that changes. A new process is waited for as long as its start makes
+ * progress, and may go without progress ten times as long.
  */
 final class LifeCheck implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(LifeCheck.class.getName());
     private static final int ASKED_PER_PATIENCE = 5;
     private static final long LOOK_NANOS = 50_000_000;
 
-    /** A new process may take so many times longer for its first answer. */
+    /** A process that has not answered yet may go without progress so many times longer. */
     private static final int TO_BEGIN = 10;
 
     private final String name;
@@ -32,7 +33,10 @@ final class LifeCheck implements AutoCloseable {
     private volatile boolean closed;
     private volatile boolean answered;
 
-    /** The time of the last answer; before the first one, the time when this check began. */
+    /** Whether the process has accepted a connection, which ends its start. */
+    private volatile boolean listens;
+
+    /** The time of the last answer; before the first one, the last progress of the start. */
     private volatile long answeredAt = System.nanoTime();
 
     /** Looks after the process. */
@@ -50,6 +54,14 @@ final class LifeCheck implements AutoCloseable {
          * @param timeout that of its heartbeats
          */
         void isSilent(long millis, Duration timeout);
+
+        /** Whether the start of the process has made progress since the last call. */
+        boolean startAdvanced();
+
+        /**
+         * The process has never answered, has made no progress for too long, and must be killed.
+         */
+        void startHangs(long millis);
     }
 
     LifeCheck(String name, Path socket, ModuleSettings settings, Watcher watcher)
@@ -77,6 +89,7 @@ final class LifeCheck implements AutoCloseable {
         while (!closed) {
             if (Files.exists(socket)) {
                 try (LocalConnection connection = LocalConnection.to(socket)) {
+                    listens = true;
                     askOn(connection);
                 } catch (IOException e) {
                     LOG.log(System.Logger.Level.DEBUG, "pulse of {0}: {1}", name, e.getMessage());
@@ -109,6 +122,9 @@ final class LifeCheck implements AutoCloseable {
         while (!closed) {
             pause();
             long now = System.nanoTime();
+            if (!listens && watcher.startAdvanced()) {
+                answeredAt = now;
+            }
             // Read before the time of the last answer, because one may come just now.
             long most = mostSilentNanos();
             long silent = now - answeredAt;
@@ -117,16 +133,36 @@ final class LifeCheck implements AutoCloseable {
             if (ownPause) {
                 answeredAt = Math.max(answeredAt, now);
             } else if (silent > most && !closed) {
-                long millis = TimeUnit.NANOSECONDS.toMillis(silent);
-                LOG.log(
-                        System.Logger.Level.ERROR,
-                        "module {0} has not answered for {1} ms and is killed",
-                        name,
-                        millis);
-                watcher.isSilent(millis, patience.multipliedBy(2));
+                kill(now - silent, TimeUnit.NANOSECONDS.toMillis(silent));
                 return;
+            } else if (answered && silent > interval() + PulseRequests.TIMEOUT.toNanos()) {
+                reportSilence(now - silent, false);
             }
         }
+    }
+
+    private void kill(long since, long millis) {
+        boolean starting = !answered;
+        if (starting) {
+            watcher.startHangs(millis);
+        } else {
+            watcher.isSilent(millis, patience.multipliedBy(2));
+        }
+        reportSilence(since, true);
+        // The log comes last, because it may be on the disk that made the process hang.
+        String what = starting ? "was starting and has made no progress" : "has not answered";
+        LOG.log(System.Logger.Level.ERROR, "module {0} {1} for {2} ms: killed", name, what, millis);
+    }
+
+    /** Synchronized with {@link #close}: afterwards the next process of the module may run. */
+    private synchronized void reportSilence(long since, boolean killed) {
+        if (!closed) {
+            sight.isSilent(name, since, killed);
+        }
+    }
+
+    private long interval() {
+        return patience.toNanos() / ASKED_PER_PATIENCE;
     }
 
     private long mostSilentNanos() {
@@ -134,11 +170,11 @@ final class LifeCheck implements AutoCloseable {
     }
 
     private void pause() {
-        LockSupport.parkNanos(patience.toNanos() / ASKED_PER_PATIENCE);
+        LockSupport.parkNanos(interval());
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         closed = true;
         sight.ends(name);
     }

@@ -69,6 +69,11 @@ public final class SupervisedProcess {
     /** The module's heartbeat timeout when the process was killed for its silence. */
     private volatile Duration timeout = Duration.ZERO;
 
+    /** For how many milliseconds its start had made no progress when it was killed; else 0. */
+    private volatile long stuckMillis;
+
+    private final @Nullable StartProgress progress;
+
     private SupervisedProcess(
             ModuleHome module,
             @Nullable ProcessIdentity identity,
@@ -78,6 +83,7 @@ public final class SupervisedProcess {
         this.module = module;
         this.identity = identity;
         this.handle = handle;
+        this.progress = handle == null ? null : new StartProgress(handle.pid());
         this.child = child;
         this.incarnation = incarnation;
     }
@@ -228,6 +234,16 @@ public final class SupervisedProcess {
         return forced;
     }
 
+    /** Whether the start has made progress since the last call. For one thread only. */
+    boolean startAdvanced() {
+        return progress != null && progress.advanced();
+    }
+
+    /** Notes that the process will be killed because its start has made no progress for so long. */
+    void startHung(long millis) {
+        stuckMillis = millis;
+    }
+
     /** Notes that the process will be killed because it has not answered for so long. */
     void hung(long millis, Duration heartbeatTimeout) {
         timeout = heartbeatTimeout;
@@ -244,6 +260,10 @@ public final class SupervisedProcess {
     }
 
     private String cause(int code) {
+        if (stuckMillis > 0) {
+            return "the process of the module was starting, made no progress for %d ms and was killed"
+                    .formatted(stuckMillis);
+        }
         if (silentMillis > 0) {
             return "the process of the module did not answer for %d ms and was killed"
                     .formatted(silentMillis);

@@ -319,6 +319,17 @@ public final class Supervisor implements AutoCloseable {
                         process.hung(millis, timeout);
                         kill(name, process);
                     }
+
+                    @Override
+                    public boolean startAdvanced() {
+                        return process.startAdvanced();
+                    }
+
+                    @Override
+                    public void startHangs(long millis) {
+                        process.startHung(millis);
+                        kill(name, process);
+                    }
                 };
         LifeCheck check = settings.lifeChecks().begin(home.module(name), settings, watcher);
         running.put(name, process);

@@ -80,6 +80,11 @@ public final class ModuleConditions {
         tell();
     }
 
+    /** What stands in for the answer of a process that has not answered in time. */
+    public String unanswered(String module) {
+        return sight.unanswered(module);
+    }
+
     /** Looks for problems now, and waits a limited time for the result. */
     public void refreshProblems() {
         board.refresh();
@@ -130,6 +135,10 @@ public final class ModuleConditions {
             Condition said = Condition.parse(words.lines().findFirst().orElse(""));
             return said == null ? BEGINS : said;
         }
+        String refusal = sight.startRefusal(module);
+        if (refusal != null) {
+            return Condition.startRefused(copy(home.module(module)), refusal);
+        }
         Condition known = stopped.get(module);
         if (known != null
                 && known.end() == Condition.End.BY_ITSELF
@@ -142,6 +151,9 @@ public final class ModuleConditions {
     private Condition ended(String module) {
         ModuleHome place = home.module(module);
         Ending ending = endings.of(module);
+        if (ending.shutdown()) {
+            return Condition.shutDown(copy(place));
+        }
         Condition.End end =
                 !Files.exists(place.log())
                         ? Condition.End.NEVER_RAN

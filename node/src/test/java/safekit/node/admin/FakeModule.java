@@ -3,8 +3,10 @@ package safekit.node.admin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
 import safekit.core.local.LocalMessage.Request;
 import safekit.linux.process.ProcessIdentity;
 import safekit.node.disk.ProcessLock;
@@ -18,7 +20,8 @@ import safekit.node.supervision.SupervisedProcess;
 /**
  * A module process that only talks. It is ALONE Ready at once. The command {@code set} makes it
  * die, hang, answer nonsense, take long to stop, or say that it stops by itself and then hang. When
- * the file {@code dies} exists, it dies at once.
+ * the file {@code dies} exists, it dies at once; {@code start-hangs} and {@code starts-slowly}
+ * delay one start.
  */
 public final class FakeModule {
     private static final CountDownLatch HUNG = new CountDownLatch(1);
@@ -44,12 +47,27 @@ public final class FakeModule {
         if (Files.exists(module.userVar().resolve("dies"))) {
             Runtime.getRuntime().halt(70);
         }
+        if (Files.deleteIfExists(module.userVar().resolve("start-hangs"))) {
+            HUNG.await();
+        }
+        if (Files.deleteIfExists(module.userVar().resolve("starts-slowly"))) {
+            touchMemorySlowly();
+        }
         System.out.println("started with " + words.subList(3, words.size()));
         LocalServer server =
                 LocalServer.open(module.socket(), (request, to) -> answer(module, request, to));
         new CountDownLatch(1).await();
         server.close();
         alone.close();
+    }
+
+    /** Takes 7 s to fill 7 MB, as a JVM does that loads its classes on a very slow machine. */
+    private static void touchMemorySlowly() {
+        var loaded = new ArrayList<byte[]>();
+        while (loaded.size() < 70) {
+            loaded.add(new byte[100_000]);
+            LockSupport.parkNanos(100_000_000);
+        }
     }
 
     private static int answer(ModuleHome module, Request request, Answer answer)

@@ -39,6 +39,7 @@ final class TestNode implements AutoCloseable {
 
     final Home home;
     final List<String> events = new CopyOnWriteArrayList<>();
+    final List<String> deaths = new CopyOnWriteArrayList<>();
     final NotedRecords records = new NotedRecords();
 
     /** What the clean-up after a death does, beside being noted. */
@@ -197,6 +198,7 @@ final class TestNode implements AutoCloseable {
 
                     @Override
                     public void clean(String module, List<String> death) {
+                        deaths.addAll(death);
                         told(mine, "clean");
                         cleaning.run();
                     }

@@ -1,0 +1,179 @@
+package safekit.lab.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import safekit.lab.host.Await;
+import safekit.lab.host.FrozenDisk;
+import safekit.lab.host.Outcome;
+import safekit.lab.host.SmallDisk;
+import safekit.lab.notes.NotesClient;
+import safekit.lab.product.Node;
+import safekit.lab.product.NotesModule;
+
+/**
+ * Disks that hang (docs/decisions/052-hanging-disks.md). Each node has its replicated directory on
+ * a disk of its own.
+ */
+class HangingDiskTest extends OnTwoNodes {
+    private static final Duration CHECKTIME = Await.patient(Duration.ofSeconds(7));
+    private static final Duration STATUS_ANSWERS = Await.patient(Duration.ofSeconds(10));
+    private static final String HANGS = "on %s has completed no write for";
+
+    HangingDiskTest() {
+        super(
+                NotesModule.quick()
+                        .withReplication("async", "second")
+                        .withReplication("locktimeout", CHECKTIME.toSeconds() + "s")
+                        .withReplication("checktime", CHECKTIME.toMillis() + "ms"));
+    }
+
+    @BeforeAll
+    void disks() {
+        for (Node node : pair.nodes()) {
+            SmallDisk _ = SmallDisk.over(node.host(), node.replicated(), 40);
+            node.sh(
+                            "mkdir %1$s && mount --bind --make-private replicated %1$s"
+                                    .formatted(volume(node)))
+                    .orThrow();
+        }
+    }
+
+    /** Leads to the disk also while the mount of the module covers the replicated directory. */
+    private static Path volume(Node node) {
+        return node.host().disk().resolve("volume");
+    }
+
+    private static FrozenDisk freezeData(Node node) {
+        return FrozenDisk.of(node.host(), volume(node));
+    }
+
+    /** The pair, with a client that writes. */
+    private NotesClient writing() {
+
+        var client = pair.client(Duration.ofMillis(50));
+        client.awaitProgress(PROGRESS);
+        return client;
+    }
+
+    @BeforeEach
+    void paired() {
+        pair.paired();
+    }
+
+    /** The output of status in one line. It must come within seconds. */
+    private static String status(Node node) {
+        long start = System.nanoTime();
+        Outcome status = node.safekit("status");
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(STATUS_ANSWERS);
+        return status.out().replaceAll("\\s+", " ");
+    }
+
+    private static String awaitStatus(Node node, String text) {
+        var last = new String[] {""};
+        try {
+            Await.until(
+                    "status on " + node.name() + " says: " + text,
+                    PROGRESS,
+                    () -> {
+                        last[0] = status(node);
+                        return last[0].contains(text);
+                    });
+        } catch (AssertionError late) {
+            throw new AssertionError(late.getMessage() + ", but says: " + last[0], late);
+        }
+        return last[0];
+    }
+
+    private static void reports(Node node, String text) {
+        assertThat(awaitStatus(node, text))
+                .doesNotContain("All is well", "safe on both nodes", "both serve");
+    }
+
+    /** After the thaw the nodes become a pair without a command, and no note is lost. */
+    private void recovers(NotesClient client, Node primary) {
+        pair.converges();
+        assertThat(pair.primary()).isSameAs(primary);
+        client.awaitProgress(PROGRESS);
+        assertThat(pair.verify(client).lost()).isEmpty();
+        pair.becomesEqual();
+        awaitStatus(primary, "All is well");
+    }
+
+    @Test
+    void the_secondary_takes_over_when_the_disk_of_the_primary_hangs() {
+        try (var client = writing()) {
+            try (var _ = freezeData(node1)) {
+                reports(node2, HANGS.formatted("node1"));
+                node2.becomes("ALONE Ready");
+                client.awaitProgress(PROGRESS);
+                reports(node1, HANGS.formatted("node1"));
+            }
+            recovers(client, node2);
+        }
+    }
+
+    @Test
+    void a_secondary_whose_disk_hangs_is_reported_and_dropped() {
+        try (var client = writing()) {
+            try (var _ = freezeData(node2)) {
+                reports(node1, HANGS.formatted("node2"));
+                assertThat(node1.attempt("swap").succeeded()).isFalse();
+                node1.becomes("ALONE Ready");
+                client.awaitProgress(PROGRESS);
+                reports(node2, HANGS.formatted("node2"));
+            }
+            recovers(client, node1);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void a_swap_away_from_a_hanging_disk_keeps_the_healthy_copy() {
+        try (var client = writing()) {
+            try (var _ = freezeData(node1)) {
+                node1.swap();
+                Await.until(
+                        "node2 serves",
+                        PROGRESS,
+                        () -> node2.state().matches("(ALONE|PRIM) Ready"));
+                client.awaitProgress(PROGRESS);
+                reports(node1, HANGS.formatted("node1"));
+            }
+            recovers(client, node2);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void a_short_freeze_is_reported_without_a_writer_and_causes_no_failover() {
+        try (var _ = freezeData(node1)) {
+            node1.logged("The disk of the replicated directories does not complete writes");
+            reports(node1, HANGS.formatted("node1"));
+        }
+        awaitStatus(node1, "All is well");
+        node1.neverLogged(STOP_PRIM);
+    }
+
+    /** The process of the module hangs too, and the kernel keeps it after it is killed. */
+    @Test
+    @Tag("slow")
+    void status_answers_and_the_secondary_takes_over_when_safevar_hangs_too() {
+        try (var client = writing()) {
+            try (var _ = freezeData(node1);
+                    var _ = FrozenDisk.of(node1.host())) {
+                node2.becomes("ALONE Ready");
+                client.awaitProgress(PROGRESS);
+                for (Node node : pair.nodes()) {
+                    reports(node, "the module process on node1 has not answered");
+                }
+            }
+            recovers(client, node2);
+        }
+    }
+}

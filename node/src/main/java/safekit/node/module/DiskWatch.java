@@ -1,0 +1,58 @@
+package safekit.node.module;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import safekit.core.config.module.replication.Rfs;
+import safekit.core.mirror.Event;
+import safekit.core.mirror.MirrorState;
+import safekit.core.status.DiskProblems;
+import safekit.core.status.ReportedProblem;
+import safekit.node.problem.ProblemBoard;
+import safekit.replication.DiskProbe;
+
+/**
+ * Passes the results of the {@link DiskProbe} to the automaton and to {@code safekit status}. Only
+ * the thread of the loop may use it.
+ */
+final class DiskWatch {
+    private final Optional<DiskProbe> probe;
+    private final Rfs rfs;
+    private final DiskProblems descriptions;
+    private final ProblemBoard problems;
+    private final ModuleLoop<Event> loop;
+    private DiskProbe.@Nullable Write pending;
+
+    DiskWatch(Optional<DiskProbe> probe, Rfs rfs, ModuleParts parts, ModuleLoop<Event> loop) {
+        this.probe = probe;
+        this.rfs = rfs;
+        this.descriptions = new DiskProblems(parts.home().name(), rfs.timeouts());
+        this.problems = parts.problems();
+        this.loop = loop;
+    }
+
+    /** Called in each turn. */
+    void turned(MirrorState state) {
+        DiskProbe.Write write = probe.flatMap(DiskProbe::pending).orElse(null);
+        var found = new ArrayList<ReportedProblem>();
+        if (write == null && pending != null) {
+            loop.raise(Event.DiskResponded::new);
+        } else if (write != null && !write.equals(pending)) {
+            long check = rfs.timeouts().check().toNanos();
+            long lock = rfs.timeouts().lock().toNanos();
+            loop.raise(now -> new Event.DiskWaits(now, check, lock));
+        } else if (write != null && state.diskHangs()) {
+            found.add(descriptions.hangs(path(write.directory()), state));
+        }
+        pending = write;
+        probe.flatMap(DiskProbe::failure)
+                .map(failure -> descriptions.fails(path(failure.directory()), failure.error()))
+                .ifPresent(found::add);
+        problems.replace("disk", List.copyOf(found));
+    }
+
+    private String path(int directory) {
+        return rfs.directories().get(directory).directory();
+    }
+}
