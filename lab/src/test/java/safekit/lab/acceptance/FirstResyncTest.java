@@ -79,6 +79,25 @@ class FirstResyncTest extends OnTwoNodes {
     @Test
     @Order(3)
     @Tag("slow")
+    void a_node_that_lost_the_module_gets_it_back_by_the_advice_of_status() {
+        node2.stop().becomes("STOP NotReady");
+        node2.attempt("module", "uninstall").orThrow();
+        String deliver = "safekit -H node1,node2 -E notes";
+        Await.until(
+                "status advises how to get the module back",
+                PROGRESS,
+                () ->
+                        node2.safekit("status")
+                                .out()
+                                .contains(deliver + "\n    here:  safekit second -m notes\n"));
+        node1.safekit(deliver.substring("safekit ".length()).split(" ", -1)).orThrow();
+        node2.second().becomes("SECOND Ready");
+        assertThat(node2.attempt("quarantine", "list").out().lines()).hasSize(2);
+    }
+
+    @Test
+    @Order(4)
+    @Tag("slow")
     void second_discard_gives_the_files_up() {
         try (Pair other = Pair.open(NotesModule.quick())) {
             prepare(other);
