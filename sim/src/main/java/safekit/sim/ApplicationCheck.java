@@ -109,6 +109,9 @@ final class ApplicationCheck {
      * address that failed is tried again.
      */
     boolean succeeds(Task task, Draw draw) {
+        if (task instanceof Task.SaveOwnFiles) {
+            return true; // Simulated nodes have no files before their first resync.
+        }
         boolean lucky = !draw.oneIn(task instanceof Task.Script ? 10 : 300);
         boolean success = lucky && !obstacles.stop(task);
         switch (task) {

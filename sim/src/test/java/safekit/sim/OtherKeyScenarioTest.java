@@ -3,6 +3,7 @@ package safekit.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import safekit.core.mirror.Command;
@@ -44,7 +45,13 @@ class OtherKeyScenarioTest {
         }
         assertThat(apart(new Scenario(1, List.of()), Command.prim).traced())
                 .contains("prim refused: the peer has another key");
-        assertThat(apart(new Scenario(1, NO_SILENCE), Command.prim).second().serving()).isTrue();
+        assertThat(IntStream.range(0, TIMINGS))
+                .as("without the rule, both nodes serve with some timing")
+                .anyMatch(
+                        timing ->
+                                apart(new Scenario(timing, NO_SILENCE), Command.prim)
+                                        .second()
+                                        .serving());
     }
 
     /** The administrator waits for the answer of the command, which must not look like success. */
