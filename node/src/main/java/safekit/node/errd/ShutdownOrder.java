@@ -17,8 +17,8 @@ public final class ShutdownOrder {
     private ShutdownOrder() {}
 
     /**
-     * While systemd is stopping safeadmin, stops those units of the services that would wait for
-     * it. Does not wait for them, and leaves the order of all other units alone.
+     * While systemd is stopping safeadmin, lets those stop jobs of the services run that wait for
+     * it. Even the job of a unit that is already inactive waits. Other jobs keep their order.
      */
     public static void release(Systemctl systemctl, List<String> services) throws IOException {
         if (systemctl.show(List.of(SAFEADMIN)).stream().noneMatch(SystemdUnit::hasJob)) {
@@ -35,7 +35,7 @@ public final class ShutdownOrder {
         }
         var blocked = new ArrayList<String>();
         for (SystemdUnit unit : systemctl.show(List.copyOf(names))) {
-            if (waitsForSafeadmin(systemctl, unit)) {
+            if (unit.hasJob() && waitsForSafeadmin(systemctl, unit)) {
                 blocked.add(unit.id());
             }
         }

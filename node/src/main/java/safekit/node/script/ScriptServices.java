@@ -9,7 +9,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.application.ScriptReader;
 import safekit.core.script.Family;
 import safekit.core.script.ScriptCall;
@@ -28,6 +30,7 @@ import safekit.node.errd.Systemctl;
  */
 public final class ScriptServices {
     private static final String SELECTION = "-Services";
+    private static final long STOP_CHECK_NANOS = 1_000_000_000;
 
     private final Path directory;
     private final Systemctl systemctl;
@@ -35,6 +38,9 @@ public final class ScriptServices {
 
     /** What each start script got. A file has a copy, for the cleanup after a crash. */
     private final Map<Family, List<String>> started = new EnumMap<>(Family.class);
+
+    /** Applies {@link ShutdownOrder} while a stop script runs. */
+    private @Nullable Thread watch;
 
     /**
      * @param directory SAFEUSERVAR
@@ -72,7 +78,7 @@ public final class ScriptServices {
                         call.extra().contains(SELECTION) ? withStarted(family, names) : names);
             } else if (call.name().equals(family.stop())) {
                 names = withStarted(family, names);
-                release(names);
+                beginWatch(names);
             }
         }
         return with(environment, names);
@@ -80,6 +86,10 @@ public final class ScriptServices {
 
     /** Notes that a script has ended. After a forced stop of all services, none is left. */
     void after(ScriptCall call) {
+        if (watch != null) {
+            watch.interrupt();
+            watch = null;
+        }
         for (Family family : Family.values()) {
             if (call.name().equals(family.stop()) && call.forced() && call.extra().isEmpty()) {
                 record(family, List.of());
@@ -120,13 +130,31 @@ public final class ScriptServices {
         }
     }
 
-    private void release(List<String> names) {
-        try {
-            if (!names.isEmpty() && systemctl.isBooted()) {
+    /** Checks the stop order repeatedly, because each systemctl stop queues a job of its own. */
+    private void watchStopOrder(List<String> names) {
+        boolean logged = false;
+        Thread self = Thread.currentThread();
+        for (LockSupport.parkNanos(STOP_CHECK_NANOS);
+                !self.isInterrupted();
+                LockSupport.parkNanos(STOP_CHECK_NANOS)) {
+            try {
                 ShutdownOrder.release(systemctl, names);
+            } catch (IOException failure) {
+                if (!logged && !self.isInterrupted()) {
+                    logged = true;
+                    log.accept("the stop order cannot be checked: " + failure.getMessage());
+                }
             }
-        } catch (IOException failure) {
-            log.accept("the stop order of the services cannot be checked: " + failure.getMessage());
+        }
+    }
+
+    private void beginWatch(List<String> names) {
+        if (!names.isEmpty() && systemctl.isBooted()) {
+            watch =
+                    Thread.ofPlatform()
+                            .daemon()
+                            .name("stop order")
+                            .start(() -> watchStopOrder(names));
         }
     }
 

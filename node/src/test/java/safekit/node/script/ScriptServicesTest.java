@@ -7,12 +7,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.core.script.ScriptCall;
 import safekit.core.script.ScriptCall.Timeout;
 import safekit.node.errd.RecordedSystemd;
+import safekit.node.errd.ShutdownOrder;
 
 /** Which services the scripts find in SERVICES. */
 class ScriptServicesTest {
@@ -88,15 +90,25 @@ class ScriptServicesTest {
     }
 
     @Test
-    void only_units_that_would_wait_for_safeadmin_are_stopped_out_of_order() throws IOException {
+    @org.junit.jupiter.api.Timeout(60)
+    void only_units_that_would_wait_for_safeadmin_are_stopped_out_of_order() throws Exception {
         systemd.unit("dns.service", "Job=1", "Before=nss-lookup.target shutdown.target");
         systemd.unit("db.service", "Job=2", "Before=shutdown.target");
         systemd.unit("nss-lookup.target", "Job=3", "Before=safeadmin.service");
-        run(STOP, "dns, db");
+        ShutdownOrder.release(systemd.systemctl(), List.of("dns", "db"));
         assertThat(systemd.calls()).as("while safeadmin is not being stopped").isEmpty();
         systemd.unit("safeadmin.service", "Job=4");
-        run(STOP, "dns, db");
-        assertThat(systemd.calls())
-                .isEqualTo("stop --no-block --job-mode=ignore-dependencies -- dns.service\n");
+        services.before(STOP, Map.of("SERVICES", "dns, db"));
+        try {
+            // More than once: the script may queue another job after the first has run.
+            while (systemd.calls().lines().count() < 2) {
+                assertThat(Thread.currentThread().isInterrupted()).as("timed out").isFalse();
+                LockSupport.parkNanos(20_000_000);
+            }
+        } finally {
+            services.after(STOP);
+        }
+        assertThat(systemd.calls().lines())
+                .containsOnly("stop --no-block --job-mode=ignore-dependencies -- dns.service");
     }
 }
