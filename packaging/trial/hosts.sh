@@ -155,6 +155,23 @@ END
         cp "${3:-$2}" "$root/root/new.deb"
     done
 }
+# Before a host boots: exchanges the uids and gids of two accounts, as another order of installation would.
+swap_ids() { # host, name, name
+    local root=$hosts/$1 file one other test change field
+    while read -r file test change field; do
+        one=$(awk -F: -v name="$2" '$1 == name { print $3 }' "$root/etc/$file")
+        other=$(awk -F: -v name="$3" '$1 == name { print $3 }' "$root/etc/$file")
+        find "$root/etc" "$root/var" \( "$test" "$one" -exec "$change" -h "$other" {} + \) -o \
+            \( "$test" "$other" -exec "$change" -h "$one" {} + \)
+        exchange_fields "$root/etc/passwd" "$field" "$one" "$other"
+    done <<<$'passwd -uid chown 3\ngroup -gid chgrp 4'
+    exchange_fields "$root/etc/group" 3 "$one" "$other"
+}
+exchange_fields() { # file, number of the field, value, value
+    awk -F: -v OFS=: -v f="$2" -v a="$3" -v b="$4" \
+        '{ if ($f == a) $f = b; else if ($f == b) $f = a; print }' "$1" >"$hosts/accounts"
+    cat "$hosts/accounts" >"$1"
+}
 # Boots both hosts and installs /root/old.deb.
 start_hosts() {
     local each
