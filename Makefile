@@ -19,7 +19,7 @@ checkout = rm -rf target/before && git clone -q . target/before && git -C target
 # Java compiles for speed here, as it does in use.
 LONG_LAB := mvn -B -pl lab test -Pacceptance -Dlab.java.options=
 
-.PHONY: help test test-all prepare-demo prepare-test prepare-packages unit check formatted lint format sim dist packages check-packages test-packages try-packages lab compatibility demo bench soak days classes clean
+.PHONY: help test test-all prepare-demo prepare-test prepare-packages unit check formatted lint format sim dist packages check-packages test-packages test-month try-packages lab compatibility demo bench soak days classes clean
 
 help:
 	@echo "make test     unit tests and the main acceptance tests, then the time of each class"
@@ -31,7 +31,8 @@ help:
 	@echo "make dist     builds target/safekit, a relocatable installation"
 	@echo "make packages builds a .deb and an .rpm in target/packages"
 	@echo "make check-packages  compares them, lintian, systemd-analyze, starts safeadmin from the .rpm"
-	@echo "make test-packages  check-packages, and a short pass of try-packages"
+	@echo "make test-packages  check-packages, a short pass of try-packages, and services under systemd"
+	@echo "make test-month  an administrator's first month with Debian's applications on two hosts with systemd"
 	@echo "make try-packages  installs, upgrades and removes them on two hosts with systemd"
 	@echo "make lab      acceptance tests on lab hosts: TEST=MirrorTest for one class, SEED and ACTS for AdministratorTest"
 	@echo "make compatibility  the acceptance tests of the first release on today's tree: TEST as above"
@@ -81,6 +82,12 @@ check-packages: packages
 test-packages: check-packages
 	packaging/prepare try-packages
 	packaging/try-packages target/packages/*.deb
+	packaging/trial/services target/packages/*.deb
+
+test-month: packages
+	packaging/prepare try-packages
+	packaging/trial/healthcheck target/packages/*.deb
+	packaging/trial/month target/packages/*.deb
 
 # A second build must give the same bytes. Then it builds the commit BEFORE, and upgrades from it.
 try-packages: packages
@@ -143,6 +150,7 @@ soak: prepare-test $(BUILT)
 	$(LONG_LAB) -Dtest=SteadyTest -Dsteady.minutes=$(or $(MINUTES),45)
 	$(MAKE) compatibility
 	$(MAKE) try-packages
+	$(MAKE) test-month
 
 # Processes live for seconds here, so Java compiles as in `make lab`.
 days: prepare-test $(BUILT)
