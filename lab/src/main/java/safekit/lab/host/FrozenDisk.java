@@ -39,7 +39,30 @@ public final class FrozenDisk implements AutoCloseable {
         if (!directory.normalize().startsWith(host.disk())) {
             throw new IllegalArgumentException(directory + " is not on a disk of the lab");
         }
-        var command = List.of("sh", "-c", HELPER, "freeze", host.path(directory).toString());
+        return freeze(
+                directory, List.of("sh", "-c", HELPER, "freeze", host.path(directory).toString()));
+    }
+
+    /**
+     * Freezes a disk that other mounts may cover on its host. The helper mounts it once more in a
+     * mount namespace of its own, because a second mount on the host would bypass replication.
+     */
+    static FrozenDisk of(DataDisk disk, Path mountPoint) {
+        String script = "mount \"$2\" \"$1\" || exit\n" + HELPER;
+        return freeze(
+                mountPoint,
+                List.of(
+                        "unshare",
+                        "--mount",
+                        "sh",
+                        "-c",
+                        script,
+                        "freeze",
+                        mountPoint.toString(),
+                        disk.device()));
+    }
+
+    private static FrozenDisk freeze(Path directory, List<String> command) {
         try {
             Process helper = Shell.builder(command).redirectErrorStream(true).start();
             String answer = helper.inputReader().readLine();

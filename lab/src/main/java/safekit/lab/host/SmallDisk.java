@@ -71,6 +71,11 @@ public final class SmallDisk implements AutoCloseable {
                         + " test $? -le 1 && mount %s %s".formatted(disk.device(), directory));
     }
 
+    /** Freezes the file system until the result is closed. */
+    public FrozenDisk freeze() {
+        return FrozenDisk.of(disk, Objects.requireNonNull(host.disk().getParent()));
+    }
+
     /** Takes the device away: from now on every access fails with an I/O error. */
     public void fail() {
         Kernel.shutDown(host.path(directory));

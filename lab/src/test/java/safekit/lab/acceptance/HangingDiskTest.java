@@ -2,8 +2,10 @@ package safekit.lab.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +27,8 @@ class HangingDiskTest extends OnTwoNodes {
     private static final Duration STATUS_ANSWERS = Await.patient(Duration.ofSeconds(10));
     private static final String HANGS = "on %s has completed no write for";
 
+    private final Map<String, SmallDisk> disks = new HashMap<>();
+
     HangingDiskTest() {
         super(
                 NotesModule.quick()
@@ -36,21 +40,12 @@ class HangingDiskTest extends OnTwoNodes {
     @BeforeAll
     void disks() {
         for (Node node : pair.nodes()) {
-            SmallDisk _ = SmallDisk.over(node.host(), node.replicated(), 40);
-            node.sh(
-                            "mkdir %1$s && mount --bind --make-private replicated %1$s"
-                                    .formatted(volume(node)))
-                    .orThrow();
+            disks.put(node.name(), SmallDisk.over(node.host(), node.replicated(), 40));
         }
     }
 
-    /** Leads to the disk also while the mount of the module covers the replicated directory. */
-    private static Path volume(Node node) {
-        return node.host().disk().resolve("volume");
-    }
-
-    private static FrozenDisk freezeData(Node node) {
-        return FrozenDisk.of(node.host(), volume(node));
+    private FrozenDisk freezeData(Node node) {
+        return Objects.requireNonNull(disks.get(node.name())).freeze();
     }
 
     /** The pair, with a client that writes. */
