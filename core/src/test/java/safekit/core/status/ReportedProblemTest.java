@@ -2,6 +2,7 @@ package safekit.core.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import safekit.core.base.DisplayState;
@@ -67,6 +68,15 @@ class ReportedProblemTest {
         var sent = problem(Level.DOWN, "a\tb\nc\033d", Impact.NOT_SERVING);
         assertThat(ReportedProblem.parse(sent.print()))
                 .isEqualTo(problem(Level.DOWN, "a b c d", Impact.NOT_SERVING));
+    }
+
+    @Test
+    void a_member_is_read_back_and_unknown_lines_are_skipped() {
+        var stopped = problem(Level.DOWN, "redis is down", Impact.NOT_SERVING);
+        Member member = member("node1", ModuleState.PRIM, List.of(stopped));
+        var lines = new ArrayList<>(MemberText.print(member));
+        lines.add("later=1");
+        assertThat(MemberText.parse("node1", lines)).isEqualTo(member);
     }
 
     private static ReportedProblem problem(Level level, String what, Impact impact) {

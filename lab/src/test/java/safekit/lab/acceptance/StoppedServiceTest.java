@@ -44,6 +44,7 @@ class StoppedServiceTest extends OnServers {
         node2.order("errd", "off");
         node2.sh("systemctl kill service1 && printf '#!/bin/false\\n' >commands/service1")
                 .orThrow();
+        assertThat(node1.safekit("status").out()).doesNotContain("All is well.");
         assertThat(node2.safekit("status").out()).contains(problem).doesNotContain("All is well.");
         Await.until(
                 "node1 reports it",

@@ -46,6 +46,7 @@ import safekit.node.command.SwitchVerbs;
 import safekit.node.command.UpgradeVerbs;
 import safekit.node.command.WhatIfVerb;
 import safekit.node.command.WhyVerb;
+import safekit.node.health.CurrentMembers;
 import safekit.node.health.ModuleProbe;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
@@ -54,6 +55,7 @@ import safekit.node.install.Configuration;
 import safekit.node.install.Modules;
 import safekit.node.link.MissedConfigurations;
 import safekit.node.link.NodeOrders;
+import safekit.node.link.NodeQuery;
 import safekit.node.local.CommandFailed;
 import safekit.node.local.LocalServer;
 import safekit.node.maintenance.MaintenanceKeeper;
@@ -250,8 +252,10 @@ final class Daemon implements AutoCloseable {
         quarantines.register(commands);
         problems.addSource("the quarantines", quarantines::problems);
         new WhatIfVerb(modules, supervisor, states, records).register(commands);
+        var current = new CurrentMembers(new NodeQuery(home, cluster, commands)::ask);
         var status =
-                new StatusVerb(home, modules, cluster, nodes, conditions, supervisor.questions());
+                new StatusVerb(
+                        home, modules, cluster, nodes, conditions, supervisor.questions(), current);
         status.register(commands);
         new UpgradeVerbs(home, status, bootStarts::awaits).register(commands);
         new MaintenanceVerbs(modules, states, maintenance, members).register(commands);

@@ -12,10 +12,12 @@ import safekit.core.status.Condition;
 import safekit.core.status.Judgement;
 import safekit.core.status.Matter;
 import safekit.core.status.Member;
+import safekit.core.status.MemberText;
 import safekit.core.status.StatusJson;
 import safekit.core.status.StatusReport;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
+import safekit.node.health.CurrentMembers;
 import safekit.node.home.Home;
 import safekit.node.install.Modules;
 import safekit.node.local.Answer;
@@ -36,6 +38,7 @@ public final class StatusVerb {
     private final KnownNodes nodes;
     private final ModuleConditions conditions;
     private final ModuleCalls questions;
+    private final CurrentMembers current;
 
     public StatusVerb(
             Home home,
@@ -43,7 +46,9 @@ public final class StatusVerb {
             ClusterCommands cluster,
             KnownNodes nodes,
             ModuleConditions conditions,
-            ModuleCalls questions) {
+            ModuleCalls questions,
+            CurrentMembers current) {
+        this.current = current;
         this.home = home;
         this.modules = modules;
         this.cluster = cluster;
@@ -54,6 +59,9 @@ public final class StatusVerb {
 
     public void register(Commands commands) {
         commands.query("status", this::status);
+        commands.look(
+                CurrentMembers.REQUEST,
+                (_, answer) -> MemberText.print(self("")).forEach(answer::line));
     }
 
     private int status(Invocation call, Answer answer) throws IOException, CommandFailed {
@@ -68,18 +76,42 @@ public final class StatusVerb {
         return report.exitCode();
     }
 
+    /** Before it reports that all is well, it has the other nodes confirm that. */
     private StatusReport report(Cluster applied) throws IOException, CommandFailed {
+        var checked = new TreeMap<String, Member>();
+        checked.put(applied.ownNode(), self(applied.ownNode()));
+        StatusReport report = report(applied, checked);
+        var others = new ArrayList<>(applied.config().nodes());
+        others.remove(applied.ownNode());
+        if (report.level() != Matter.Level.WELL || others.isEmpty()) {
+            return report;
+        }
+        checked.putAll(current.ask(others));
+        return report(applied, checked);
+    }
+
+    /** This node at this moment. */
+    private Member self(String name) throws IOException {
+        conditions.refreshProblems();
+        Map<String, String> running =
+                PulseRequests.ask(questions, modules.configured(), conditions::unanswered);
+        return new Member(name, "", own(running), conditions.problems(running));
+    }
+
+    /**
+     * @param checked nodes that have just checked themselves; the others are known from their
+     *     tables
+     */
+    private StatusReport report(Cluster applied, Map<String, Member> checked)
+            throws IOException, CommandFailed {
         Map<String, String> silent = nodes.silent();
         var tables = new TreeMap<String, MemberTable>();
         nodes.tables().forEach(table -> tables.put(table.confinfo().node(), table));
         var all = new ArrayList<Member>();
         for (String node : applied.config().nodes()) {
             MemberTable table = tables.get(node);
-            if (node.equals(applied.ownNode())) {
-                conditions.refreshProblems();
-                Map<String, String> running =
-                        PulseRequests.ask(questions, modules.configured(), conditions::unanswered);
-                all.add(new Member(node, "", own(running), conditions.problems(running)));
+            if (checked.containsKey(node)) {
+                all.add(checked.get(node));
             } else if (table == null) {
                 String why = silent.getOrDefault(node, "nothing is heard of it");
                 all.add(new Member(node, why, List.of()));
