@@ -33,6 +33,12 @@ class SeedsTest {
         assertThat(served).as("the schedules fail over").isGreaterThan(2 * SEEDS);
     }
 
+    /** The secondary takes over unheard, loses power, and is back within the primary's timeout. */
+    @Test
+    void clients_return_from_a_secondary_that_served_for_a_moment() {
+        assertThat(Simulation.run(9281, SimulationOptions.PRODUCT).violation()).isEmpty();
+    }
+
     @Test
     void no_seed_without_replicated_directories_breaks_an_invariant() {
         List<String> violations = new ArrayList<>();

@@ -227,6 +227,9 @@ final class ServeRules {
         if (s.phase != Phase.PRIMARY || beat.verbSession() != s.session || engaged) {
             return;
         }
+        if (beat.incarnation() != s.peerIncarnation) {
+            announceAgain(move); // Its previous process may have taken over just before it ended.
+        }
         if (s.lostRight) {
             return;
         }
