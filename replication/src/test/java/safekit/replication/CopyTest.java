@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import safekit.core.generation.Meeting;
@@ -13,6 +14,7 @@ import safekit.replication.settings.Report;
 
 /** What the secondary is told of a copy, and how fast a copy may be. */
 @Timeout(120)
+@Tag("slow")
 class CopyTest {
     private static byte[] noise(int size) {
         byte[] content = new byte[size];

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import safekit.core.replication.Name;
 
 /** A directory that is listed in several turns, while names in it come, go and move. */
 @Timeout(600)
+@Tag("slow")
 class DirectoryListingTest {
     private static final int FILES = 5000;
 

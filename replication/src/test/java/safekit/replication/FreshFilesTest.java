@@ -10,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import safekit.replication.log.ExtentFiles;
  * Files below a name that the log names need no facts of their own, and are copied all the same.
  */
 @Timeout(120)
+@Tag("slow")
 class FreshFilesTest {
     private interface Act {
         void on(Path directory) throws IOException;

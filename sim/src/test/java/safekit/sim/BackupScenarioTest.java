@@ -3,6 +3,7 @@ package safekit.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.core.generation.SyncPolicy;
 import safekit.core.mirror.Command;
@@ -12,6 +13,7 @@ import safekit.sim.disk.Layout;
 /**
  * Backups and restores that replace a copy (docs/manual/replication.md), each with many timings.
  */
+@Tag("slow")
 class BackupScenarioTest {
     private static final int TIMINGS = 120;
 

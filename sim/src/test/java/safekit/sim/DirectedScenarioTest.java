@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.core.mirror.Command;
 import safekit.core.mirror.Event;
@@ -13,6 +14,7 @@ import safekit.core.mirror.SafetyRule;
 import safekit.sim.disk.Layout;
 
 /** Schedules that random search hardly finds, each with many timings. */
+@Tag("slow")
 class DirectedScenarioTest {
     private static final int TIMINGS = 150;
 

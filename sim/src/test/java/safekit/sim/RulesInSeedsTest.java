@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Some seeds run with failover rules. This test makes sure that the rules really act there. */
+@Tag("slow")
 class RulesInSeedsTest {
     private static final int SEEDS = 2_000;
     private static final Pattern ACTS = Pattern.compile("N[01] rule (\\w+):");
