@@ -70,6 +70,7 @@ class HostSettingsTest extends OnTwoNodes {
 
     @Test
     void a_log_that_cannot_be_written_is_reported_on_both_nodes_until_it_can() {
+        pair.firstAlone(); // So node1 has the newest data, whichever test ran before.
         pair.bothStopped();
         node1.endDaemon();
         String files = "var/log.db var/modules/notes/log.db";
