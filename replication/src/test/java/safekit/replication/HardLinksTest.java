@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import safekit.replication.tree.TreeAccess;
 
 /** Files with several names stay one file on both nodes, whatever names the logs hold. */
 @Timeout(120)
+@Tag("slow")
 class HardLinksTest {
     private interface Serving {
         void run(Path directory) throws IOException;

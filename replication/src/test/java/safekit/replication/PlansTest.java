@@ -10,6 +10,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import safekit.replication.settings.Report;
 
 /** Reintegrations of what the logs of both nodes name, in several directories at once. */
 @Timeout(180)
+@Tag("slow")
 class PlansTest {
     private static void equal(Pair pair, long seed) throws IOException {
         Trees.equal(pair, "seed " + seed);

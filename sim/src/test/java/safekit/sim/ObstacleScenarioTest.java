@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import safekit.core.mirror.Command;
@@ -11,6 +12,7 @@ import safekit.core.mirror.Phase;
 import safekit.sim.Obstacles.Need;
 
 /** An obstacle that can pass: nobody has to come, and one of the two nodes serves. */
+@Tag("slow")
 class ObstacleScenarioTest {
     private static final int TIMINGS = 30;
 

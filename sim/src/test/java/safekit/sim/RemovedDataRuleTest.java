@@ -3,11 +3,13 @@ package safekit.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import safekit.sim.disk.DataRule;
 
 /** The simulator notices when a rule is not obeyed that keeps the extent logs true. */
+@Tag("slow")
 class RemovedDataRuleTest {
     private static final int SEEDS = 5_000;
 

@@ -3,11 +3,13 @@ package safekit.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import safekit.core.mirror.SafetyRule;
 
 /** The simulator notices when a {@link SafetyRule} is not obeyed. */
+@Tag("slow")
 class RemovedRuleTest {
     private static final int SEEDS = 5_000;
 

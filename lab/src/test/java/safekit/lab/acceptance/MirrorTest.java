@@ -3,12 +3,14 @@ package safekit.lab.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** The life of a mirror: starting, stopping, replicating, taking over and coming back. */
 @TakesMinutes
+@Tag("slow")
 class MirrorTest extends OnTwoNodes {
     private static final String ANY_START_PRIM = "Script start_prim<any>";
     private static final String COPIED =

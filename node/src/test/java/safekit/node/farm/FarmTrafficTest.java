@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import safekit.core.wire.Header;
 
 /** Several servers answer under one address, with real connections. */
 @Timeout(120)
+@Tag("slow")
 class FarmTrafficTest {
     private final RealFarm farm;
 
