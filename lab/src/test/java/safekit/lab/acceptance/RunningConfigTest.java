@@ -181,15 +181,16 @@ class RunningConfigTest extends OnTwoNodes {
             assertThat(pair.verify(client).lost()).isEmpty();
         }
         String slower = "sed -i 's#<heart pulse=\"[0-9]*ms\"#<heart pulse=\"150ms\"#' " + FILE;
-        pair.nodes().forEach(node -> node.sh(slower).orThrow());
+        node1.sh(slower).orThrow();
         assertThat(node1.attempt("config").err())
                 .contains("pulse or timeout of the heartbeats change, which can be while");
-        String refused = node2.safekit("-H", "*", "-E", "notes").err();
+        String refused = node1.safekit("-H", "*", "-E", "notes").err();
+        assertThat(refused).contains("safekit -H");
         String advice =
                 refused.substring(refused.indexOf("safekit -H")).lines().findFirst().orElseThrow();
         assertThat(advice).startsWith("safekit -H node2 stop ");
         for (String command : advice.split(" && ", -1)) {
-            node2.safekit(command.substring("safekit ".length()).split(" ", -1)).orThrow();
+            node1.safekit(command.substring("safekit ".length()).split(" ", -1)).orThrow();
         }
         node2.becomes("SECOND Ready");
         node1.neverLogged(STOP_PRIM);
