@@ -118,8 +118,8 @@ demo: prepare-demo $(BUILT)
 	    -m safekit.lab/safekit.lab.demo.Main $(ARGS)
 
 # Only when a source is newer: tests, demo and figures need a tree, not a new one.
-$(BUILT): $(shell find core/src/main linux/src/main replication/src/main node/src/main cli/src/main packaging \
-    pom.xml -type f -not -path '*/target/*')
+$(BUILT): $(shell find core/src/main api/src/main linux/src/main replication/src/main node/src/main \
+    cli/src/main packaging pom.xml -type f -not -path '*/target/*')
 	packaging/dist
 
 # An area that cannot be measured is refused before the tree is built.

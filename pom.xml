@@ -10,6 +10,7 @@
   <!-- Maven parts, in the words of ARCHITECTURE.md; "module" is the user's word. -->
   <modules>
     <module>core</module>
+    <module>api</module>
     <module>sim</module>
     <module>linux</module>
     <module>replication</module>

@@ -17,6 +17,11 @@
     </dependency>
     <dependency>
       <groupId>io.github.safekit-linux</groupId>
+      <artifactId>safekit-api</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.github.safekit-linux</groupId>
       <artifactId>safekit-linux</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -29,6 +34,11 @@
       <groupId>org.xerial</groupId>
       <artifactId>sqlite-jdbc</artifactId>
       <version>3.54.1.0</version>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.jr</groupId>
+      <artifactId>jackson-jr-objects</artifactId>
+      <version>3.3.0</version>
     </dependency>
   </dependencies>
 </project>

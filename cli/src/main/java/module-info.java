@@ -5,5 +5,6 @@ import org.jspecify.annotations.NullMarked;
 module safekit.cli {
     requires org.apache.commons.cli;
     requires static org.jspecify;
+    requires safekit.api;
     requires safekit.core;
 }

@@ -8,9 +8,11 @@ module safekit.node {
     requires jdk.httpserver;
     requires jdk.net;
     requires org.xerial.sqlitejdbc;
+    requires safekit.api;
     requires transitive safekit.core;
     requires transitive safekit.linux;
     requires safekit.replication;
+    requires tools.jackson.jr.ob;
 
     exports safekit.node.home;
     exports safekit.node.store;

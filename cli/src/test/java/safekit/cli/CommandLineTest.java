@@ -139,7 +139,7 @@ class CommandLineTest {
             throws IOException, InterruptedException {
         assertThat(safekit("state", "-lq", "-m").code()).isEqualTo(255);
         assertThat(safekit("state", "-lq", "-m", "a").code()).isEqualTo(255);
-        List<Path> incomplete = List.of(classes("core"), classes("cli"));
+        List<Path> incomplete = List.of(classes("core"), classes("api"), classes("cli"));
         assertThat(safekit(incomplete, directory, "state", "-lq", "-m", "a").code()).isEqualTo(255);
     }
 
@@ -253,7 +253,7 @@ class CommandLineTest {
     }
 
     private static List<Path> places() {
-        return List.of(classes("core"), classes("cli"), library());
+        return List.of(classes("core"), classes("api"), classes("cli"), library());
     }
 
     private static Path classes(String part) {

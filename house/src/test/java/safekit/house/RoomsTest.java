@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How the classes of all parts are laid out in rooms, which are packages. */
 class RoomsTest {
@@ -75,22 +77,23 @@ class RoomsTest {
                 .containsExactlyInAnyOrderElementsOf(REPLICATION);
     }
 
-    @Test
-    void safeadmin_stays_outside_of_module_processes() {
+    @ParameterizedTest
+    @ValueSource(strings = {"safekit.node.admin..", "safekit.node.module.."})
+    void nothing_outside_of_a_program_uses_its_packages(String program) {
         noClasses()
                 .that()
-                .resideOutsideOfPackage("safekit.node.module")
+                .resideOutsideOfPackage(program)
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage("safekit.node.module")
+                .resideInAPackage(program)
                 .check(ALL);
     }
 
     @Test
-    void the_rooms_of_safeadmin_are_used_from_above_only() {
+    void the_packages_of_safeadmin_are_used_from_above_only() {
         areUsedFromAboveOnly(
-                Stream.of("admin", "command", "table", "supervision", "warden")
-                        .map("safekit.node."::concat)
+                Stream.of("", ".command", ".table", ".supervision", ".warden")
+                        .map("safekit.node.admin"::concat)
                         .toList());
     }
 

@@ -153,7 +153,16 @@ class TidyTest {
     private static List<Path> sources() throws IOException {
         List<Path> all = new ArrayList<>();
         for (String part :
-                List.of("core", "sim", "linux", "replication", "node", "cli", "lab", "bench")) {
+                List.of(
+                        "core",
+                        "api",
+                        "sim",
+                        "linux",
+                        "replication",
+                        "node",
+                        "cli",
+                        "lab",
+                        "bench")) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(part).resolve("src"))) {
                 files.filter(f -> f.toString().endsWith(".java")).forEach(all::add);
             }

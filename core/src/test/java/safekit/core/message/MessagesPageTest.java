@@ -105,7 +105,7 @@ class MessagesPageTest {
 
     private static List<String> sources() throws IOException {
         var sources = new ArrayList<String>();
-        for (String part : List.of("core", "linux", "replication", "node", "cli")) {
+        for (String part : List.of("core", "api", "linux", "replication", "node", "cli")) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(part).resolve("src/main/java"))) {
                 for (Path file : files.filter(each -> each.toString().endsWith(".java")).toList()) {
                     String code = COMMENT.matcher(Files.readString(file)).replaceAll("");

@@ -118,7 +118,7 @@ final class Questions {
                 "-Xlog:disable",
                 "-cp",
                 // The archive fits only a class path that begins like the one of `safekit`.
-                "%1$s/safekit-cli.jar:%1$s/commons-cli.jar:%1$s/safekit-core.jar:%1$s/*:%2$s"
+                "%1$s/safekit-cli.jar:%1$s/commons-cli.jar:%1$s/safekit-api.jar:%1$s/safekit-core.jar:%1$s/*:%2$s"
                         .formatted(lib, classes),
                 CLASS.getName(),
                 safe.toString(),

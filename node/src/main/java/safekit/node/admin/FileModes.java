@@ -5,9 +5,9 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import safekit.node.admin.install.Modules;
 import safekit.node.disk.PrivateFile;
 import safekit.node.home.Home;
-import safekit.node.install.Modules;
 
 /** Restricts the locks, databases and archives that older versions created with mode 0644. */
 final class FileModes {

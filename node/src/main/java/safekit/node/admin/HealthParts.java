@@ -1,17 +1,17 @@
 package safekit.node.admin;
 
+import safekit.node.admin.command.Commands;
+import safekit.node.admin.command.HealthVerbs;
+import safekit.node.admin.health.BypassMonitor;
+import safekit.node.admin.health.HealthChecker;
+import safekit.node.admin.health.HealthMonitor;
+import safekit.node.admin.health.LocalFacts;
+import safekit.node.admin.health.ModuleProbe;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.link.NodeQuery;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterMembers;
-import safekit.node.command.Commands;
-import safekit.node.command.HealthVerbs;
-import safekit.node.health.BypassMonitor;
-import safekit.node.health.HealthChecker;
-import safekit.node.health.HealthMonitor;
-import safekit.node.health.LocalFacts;
-import safekit.node.health.ModuleProbe;
 import safekit.node.home.Home;
-import safekit.node.install.Modules;
-import safekit.node.link.NodeQuery;
 import safekit.node.problem.ProblemBoard;
 
 /** Connects the parts of the health check. */

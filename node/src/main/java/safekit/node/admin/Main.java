@@ -5,16 +5,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
 import safekit.linux.process.ProcessIdentity;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.supervision.Launcher;
+import safekit.node.admin.warden.NodeWarden;
+import safekit.node.admin.warden.StoredRecords;
 import safekit.node.disk.ProcessLock;
 import safekit.node.home.Home;
-import safekit.node.install.Modules;
 import safekit.node.local.LocalServer;
 import safekit.node.setup.ModuleSetup;
 import safekit.node.store.SqliteLibrary;
-import safekit.node.supervision.Launcher;
 import safekit.node.systemd.ServiceManager;
-import safekit.node.warden.NodeWarden;
-import safekit.node.warden.StoredRecords;
 import safekit.node.web.PublicPages;
 
 /**

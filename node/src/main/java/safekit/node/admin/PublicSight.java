@@ -2,10 +2,10 @@ package safekit.node.admin;
 
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.supervision.ModuleStates;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
-import safekit.node.install.Modules;
-import safekit.node.supervision.ModuleStates;
 import safekit.node.web.ModuleSight;
 
 /** What the public pages may show of this node. */

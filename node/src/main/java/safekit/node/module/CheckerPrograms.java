@@ -4,9 +4,9 @@ import java.nio.file.Path;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.message.LogLine;
 import safekit.linux.process.Script;
-import safekit.node.check.Programs;
 import safekit.node.home.ModuleHome;
-import safekit.node.report.Journal;
+import safekit.node.module.check.Programs;
+import safekit.node.module.report.Journal;
 import safekit.node.script.LeftScript;
 import safekit.node.script.Scripts;
 

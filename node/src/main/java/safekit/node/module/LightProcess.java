@@ -19,8 +19,8 @@ import safekit.node.farm.FarmSetup;
 import safekit.node.farm.FarmTraffic;
 import safekit.node.home.ModuleHome;
 import safekit.node.module.Requests.Answer;
-import safekit.node.report.DifferenceLog;
-import safekit.node.report.Journal;
+import safekit.node.module.report.DifferenceLog;
+import safekit.node.module.report.Journal;
 import safekit.node.script.Scripts;
 import safekit.node.setup.ActiveCluster;
 

@@ -6,7 +6,7 @@ import safekit.core.failover.LoopCounter;
 import safekit.core.failover.LoopLimit;
 import safekit.core.mirror.LoopGate;
 import safekit.core.mirror.Order;
-import safekit.node.report.ResourceBoard;
+import safekit.node.module.report.ResourceBoard;
 import safekit.node.store.KeptLoopCounter;
 
 /**

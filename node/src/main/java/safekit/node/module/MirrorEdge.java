@@ -33,13 +33,13 @@ import safekit.core.status.StaleState;
 import safekit.core.wire.ResourcesCodec;
 import safekit.linux.clock.BootClock;
 import safekit.node.address.Addresses;
-import safekit.node.check.Witnesses;
 import safekit.node.heartbeat.Heartbeats;
 import safekit.node.heartbeat.StoredRivalKey;
-import safekit.node.replication.Replication;
-import safekit.node.report.CopyResources;
-import safekit.node.report.RefusedTraffic;
-import safekit.node.report.StreamFigures;
+import safekit.node.module.check.Witnesses;
+import safekit.node.module.replication.Replication;
+import safekit.node.module.report.CopyResources;
+import safekit.node.module.report.RefusedTraffic;
+import safekit.node.module.report.StreamFigures;
 import safekit.node.setup.ModuleSetup;
 import safekit.node.store.TupleFile;
 

@@ -17,8 +17,8 @@ import safekit.core.wire.RivalKey;
 import safekit.node.heartbeat.Heartbeats;
 import safekit.node.heartbeat.Listener;
 import safekit.node.heartbeat.Route;
-import safekit.node.replication.Replication;
-import safekit.node.report.ResourceBoard;
+import safekit.node.module.replication.Replication;
+import safekit.node.module.report.ResourceBoard;
 import safekit.node.setup.ActiveCluster;
 import safekit.node.setup.ModuleSetup;
 

@@ -7,9 +7,9 @@ import java.util.function.Consumer;
 import safekit.core.generation.SyncPolicy;
 import safekit.core.mirror.Event;
 import safekit.node.module.Requests.Answer;
-import safekit.node.replication.DataAnswer;
-import safekit.node.replication.DataQuestion;
-import safekit.node.replication.Replication;
+import safekit.node.module.replication.DataAnswer;
+import safekit.node.module.replication.DataQuestion;
+import safekit.node.module.replication.Replication;
 
 /**
  * Answers the requests of safeadmin that only a mirror understands: about its data, its secondary,

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import safekit.linux.clock.BootClock;
-import safekit.node.report.Journal;
+import safekit.node.module.report.Journal;
 
 /**
  * The thread that decides for a module. It takes events from its mailbox and gives them to the

@@ -24,9 +24,9 @@ import safekit.node.errd.ApplicationCheck;
 import safekit.node.errd.ProcessMonitor;
 import safekit.node.errd.Systemctl;
 import safekit.node.home.ModuleHome;
+import safekit.node.module.report.Journal;
+import safekit.node.module.report.ResourceBoard;
 import safekit.node.problem.ProblemBoard;
-import safekit.node.report.Journal;
-import safekit.node.report.ResourceBoard;
 import safekit.node.script.LeftScript;
 import safekit.node.script.Scripts;
 

@@ -11,7 +11,7 @@ import safekit.core.message.Message;
 import safekit.core.mirror.Command;
 import safekit.core.mirror.LoopGate;
 import safekit.core.mirror.Order;
-import safekit.node.report.Journal;
+import safekit.node.module.report.Journal;
 
 /**
  * Brings orders to the automaton, and its answers back. Automatic orders are counted on the way.

@@ -16,8 +16,8 @@ import safekit.core.message.LogLine;
 import safekit.core.message.Message;
 import safekit.core.mirror.Order;
 import safekit.core.status.ReportedProblem;
+import safekit.node.module.report.ResourceBoard;
 import safekit.node.order.OrderWords;
-import safekit.node.report.ResourceBoard;
 import safekit.node.setup.ActiveConfig;
 import safekit.node.store.UserSetting;
 

@@ -16,8 +16,8 @@ import safekit.core.failover.Resources;
 import safekit.core.message.Message;
 import safekit.core.mirror.MirrorState;
 import safekit.core.mirror.Phase;
-import safekit.node.report.Journal;
-import safekit.node.report.ResourceBoard;
+import safekit.node.module.report.Journal;
+import safekit.node.module.report.ResourceBoard;
 import safekit.node.store.KeptValues;
 
 /**

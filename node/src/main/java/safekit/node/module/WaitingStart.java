@@ -12,9 +12,9 @@ import safekit.core.maintenance.Observation;
 import safekit.core.message.Message;
 import safekit.core.mirror.Command;
 import safekit.node.home.ModuleHome;
+import safekit.node.module.report.Journal;
+import safekit.node.module.report.ResourceBoard;
 import safekit.node.order.OrderWords;
-import safekit.node.report.Journal;
-import safekit.node.report.ResourceBoard;
 import safekit.node.setup.NotYet;
 import safekit.node.store.ResourceStore;
 

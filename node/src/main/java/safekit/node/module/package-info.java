@@ -16,13 +16,13 @@
  *   <li>{@code MirrorEdge}, {@code LightEdge}: the automaton, and what executes its effects; {@code
  *       TaskRunner}: the steps of a transition; {@code Orders}: commands on their way to it
  *   <li>{@code ScriptWindows}: when checkers and process monitoring are active ({@code
- *       safekit.node.check}, {@code safekit.node.errd})
+ *       safekit.node.module.check}, {@code safekit.node.errd})
  *   <li>{@code ModuleSocket}, {@code Requests}, {@code MirrorRequests}: what safeadmin asks
  * </ul>
  *
  * <p>It uses {@code safekit.node.setup} (what the configuration says), {@code safekit.node.script},
- * {@code safekit.node.address}, {@code safekit.node.replication} and {@code safekit.node.report}
- * (log and resources). Nobody uses the classes here: safeadmin starts the process and asks it on
- * its socket.
+ * {@code safekit.node.address}, {@code safekit.node.module.replication} and {@code
+ * safekit.node.module.report} (log and resources). Nobody uses the classes here: safeadmin starts
+ * the process and asks it on its socket.
  */
 package safekit.node.module;

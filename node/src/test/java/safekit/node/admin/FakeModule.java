@@ -9,13 +9,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 import safekit.core.local.LocalMessage.Request;
 import safekit.linux.process.ProcessIdentity;
+import safekit.node.admin.supervision.SupervisedProcess;
 import safekit.node.disk.ProcessLock;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Answer;
 import safekit.node.local.LocalServer;
 import safekit.node.store.ExitCode;
-import safekit.node.supervision.SupervisedProcess;
 
 /**
  * A module process that only talks. It is ALONE Ready at once. The command {@code set} makes it

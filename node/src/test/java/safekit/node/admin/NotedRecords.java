@@ -3,9 +3,9 @@ package safekit.node.admin;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import safekit.core.message.CommandLogLine;
+import safekit.node.admin.warden.Records;
 import safekit.node.store.LogEntry;
 import safekit.node.store.ModuleLog;
-import safekit.node.warden.Records;
 
 /**
  * Keeps only the command log: the text of each command that began, and the exit code of each that

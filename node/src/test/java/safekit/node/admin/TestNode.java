@@ -15,13 +15,13 @@ import java.util.function.BooleanSupplier;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import safekit.core.local.LocalMessage.Request;
+import safekit.node.admin.supervision.Launcher;
+import safekit.node.admin.warden.Cleaner;
+import safekit.node.admin.warden.StandIn;
 import safekit.node.disk.FileTree;
 import safekit.node.home.Home;
 import safekit.node.local.LocalConnection;
 import safekit.node.local.LocalServer;
-import safekit.node.supervision.Launcher;
-import safekit.node.warden.Cleaner;
-import safekit.node.warden.StandIn;
 
 /**
  * Runs safeadmin on a temporary SAFE tree with the real templates, and sends commands to its
@@ -163,6 +163,7 @@ final class TestNode implements AutoCloseable {
                 String.join(
                         ":",
                         ROOT.resolve("core/target/classes").toString(),
+                        ROOT.resolve("api/target/classes").toString(),
                         ROOT.resolve("linux/target/classes").toString(),
                         ROOT.resolve("replication/target/classes").toString(),
                         ROOT.resolve("node/target/classes").toString(),

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.core.mirror.Command;
 import safekit.node.cluster.ClusterFiles;
-import safekit.node.replication.Replication;
+import safekit.node.module.replication.Replication;
 import safekit.node.setup.ActiveCluster;
 
 /** A pair runs while its cluster gets a key and other addresses. */

@@ -7,9 +7,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.core.config.module.ModuleConfig;
+import safekit.node.admin.warden.Leftovers;
 import safekit.node.setup.ActiveConfig;
 import safekit.node.store.ModuleLog;
-import safekit.node.warden.Leftovers;
 
 /** What safeadmin does when a module's process has died. */
 class LeftoversTest {

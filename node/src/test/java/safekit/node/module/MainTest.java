@@ -24,10 +24,10 @@ import safekit.core.local.LocalMessage;
 import safekit.linux.net.Interfaces;
 import safekit.linux.net.VirtualAddress;
 import safekit.linux.process.ProcessIdentity;
+import safekit.node.admin.warden.Leftovers;
 import safekit.node.setup.ModuleSetup;
 import safekit.node.store.ExitCode;
 import safekit.node.store.ModuleLog;
-import safekit.node.warden.Leftovers;
 
 /**
  * Starts a real module process with a virtual address on the loopback interface, as safeadmin does.

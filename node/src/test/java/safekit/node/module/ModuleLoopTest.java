@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import safekit.node.report.Journal;
+import safekit.node.module.report.Journal;
 import safekit.node.store.ModuleLog;
 
 class ModuleLoopTest {

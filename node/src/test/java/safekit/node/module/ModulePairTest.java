@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import safekit.core.mirror.Command;
 import safekit.core.mirror.Order;
 import safekit.node.address.Addresses;
-import safekit.node.replication.Replication;
+import safekit.node.module.replication.Replication;
 
 /** Runs two modules with real heartbeats, scripts and files. Only the replication is a stub. */
 final class ModulePairTest {

@@ -8,9 +8,9 @@ import safekit.core.generation.Tuple;
 import safekit.core.mirror.Control;
 import safekit.core.mirror.Effect;
 import safekit.core.mirror.Event;
-import safekit.node.replication.DataAnswer;
-import safekit.node.replication.DataQuestion;
-import safekit.node.replication.Replication;
+import safekit.node.module.replication.DataAnswer;
+import safekit.node.module.replication.DataQuestion;
+import safekit.node.module.replication.Replication;
 import safekit.replication.settings.CopyProgress;
 import safekit.replication.settings.Figures;
 

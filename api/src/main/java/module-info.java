@@ -1,0 +1,13 @@
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The operations that safeadmin offers: their names, parameters, results and required roles. The
+ * command line and every other client are built from this catalog.
+ */
+@NullMarked
+module safekit.api {
+    requires static transitive org.jspecify;
+    requires transitive safekit.core;
+
+    exports safekit.api;
+}

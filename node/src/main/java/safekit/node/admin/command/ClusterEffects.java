@@ -1,0 +1,98 @@
+package safekit.node.admin.command;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import safekit.core.config.cluster.ClusterConfig;
+import safekit.core.config.module.ClusterEffect;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.ModuleContext;
+import safekit.node.admin.install.ModuleContexts;
+import safekit.node.admin.install.Modules;
+import safekit.node.cluster.Cluster;
+import safekit.node.cluster.SecondaryAddresses;
+import safekit.node.home.Home;
+import safekit.node.home.ModuleHome;
+import safekit.node.local.Answer;
+import safekit.node.setup.KeptPair;
+
+/**
+ * Finds out what another cluster configuration would do to the modules of this node, before it is
+ * applied.
+ *
+ * @param running the modules that run
+ * @param before the cluster that is applied now
+ */
+record ClusterEffects(Home home, Modules modules, List<String> running, @Nullable Cluster before) {
+
+    /**
+     * Warns the caller of each module that could not go on as before, and of addresses at risk.
+     * Returns the running ones that would stop, with the reasons.
+     */
+    Map<String, String> tell(ClusterConfig next, String ownNode, Answer answer) throws IOException {
+        if (before != null) {
+            SecondaryAddresses.warnings(before, next, ownNode).forEach(answer::error);
+        }
+        var stopped = new TreeMap<String, String>();
+        of(next, ownNode)
+                .forEach(
+                        (name, effect) -> {
+                            answer.error(sentence(name, effect));
+                            boolean stops = effect.kind() == ClusterEffect.Kind.STOPS;
+                            if (stops && running.contains(name)) {
+                                stopped.put(name, effect.why());
+                            }
+                        });
+        return stopped;
+    }
+
+    private String sentence(String name, ClusterEffect effect) {
+        if (effect.kind() == ClusterEffect.Kind.STAYS_BEHIND) {
+            return ("the module %s goes on in the cluster before this one until it is stopped on"
+                            + " all its nodes and started: %s")
+                    .formatted(name, effect.why());
+        }
+        return (running.contains(name)
+                        ? "the module %s is running and cannot be in this cluster: %s"
+                        : "the module %s cannot start in this cluster: %s")
+                .formatted(name, effect.why());
+    }
+
+    private Map<String, ClusterEffect> of(ClusterConfig next, String ownNode) throws IOException {
+        var effects = new TreeMap<String, ClusterEffect>();
+        for (String name : modules.configured()) {
+            ModuleConfig config = modules.readable(name);
+            ModuleHome module = home.module(name);
+            ClusterEffect effect = config == null ? null : effect(module, config, next, ownNode);
+            boolean matters =
+                    effect != null
+                            && (effect.kind() == ClusterEffect.Kind.STOPS
+                                    || (effect.kind() == ClusterEffect.Kind.STAYS_BEHIND
+                                            && running.contains(name)));
+            if (matters) {
+                effects.put(name, effect);
+            }
+        }
+        return effects;
+    }
+
+    private ClusterEffect effect(
+            ModuleHome module, ModuleConfig config, ClusterConfig next, String ownNode)
+            throws IOException {
+        ModuleContext now =
+                before == null
+                        ? null
+                        : ModuleContexts.of(
+                                home, modules, module, before.config(), before.ownNode());
+        return ClusterEffect.of(
+                config,
+                now,
+                ModuleContexts.of(home, modules, module, next, ownNode),
+                ClusterEffect.pairIn(
+                        config.heart(),
+                        before == null ? null : before.config(),
+                        KeptPair.read(module).nodes()));
+    }
+}

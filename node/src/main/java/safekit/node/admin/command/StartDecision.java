@@ -1,0 +1,190 @@
+package safekit.node.admin.command;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import safekit.core.base.ModuleState;
+import safekit.core.base.Substate;
+import safekit.core.mirror.Command;
+import safekit.core.mirror.Phase;
+import safekit.core.why.StartLog;
+import safekit.node.admin.supervision.Endings;
+import safekit.node.admin.supervision.ModuleStates;
+import safekit.node.admin.supervision.Supervisor;
+import safekit.node.admin.warden.Records;
+import safekit.node.local.Answer;
+import safekit.node.local.CommandFailed;
+import safekit.node.store.LogEntry;
+
+/**
+ * Waits after {@code prim} and {@code second} until the module knows what it becomes, so that the
+ * command can say when it was refused. The peer may have newer data, for example. When the peer
+ * answers, that is known at once. When it is silent, it counts as gone only after the timeout of
+ * the heartbeats; {@code prim} does not wait for that when nothing else is missing.
+ */
+final class StartDecision {
+    private static final Duration POLL = Duration.ofMillis(50);
+    private static final Duration TO_ANSWER = Duration.ofSeconds(3);
+    private static final Duration TO_END = Duration.ofSeconds(5);
+
+    /** When the start takes longer than this, the log names the script that still runs. */
+    private static final Duration TO_START = Duration.ofSeconds(32);
+
+    private final Supervisor supervisor;
+    private final ModuleStates states;
+    private final Records records;
+
+    StartDecision(Supervisor supervisor, ModuleStates states, Records records) {
+        this.supervisor = supervisor;
+        this.states = states;
+        this.records = records;
+    }
+
+    /**
+     * Waits until the module that was just started has a role, or waits for its peer. When the
+     * module refused, this fails with its reason.
+     *
+     * @param mark the last line of its log before it was started
+     */
+    void await(String module, Command command, long mark, Answer answer)
+            throws IOException, CommandFailed {
+        Duration timeout = supervisor.settings().timeout(module);
+        Duration toAnswer = TO_ANSWER.plus(supervisor.settings().doubt(module));
+        long begun = System.nanoTime();
+        long asked = 0;
+        while (!answer.isAbandoned()) {
+            boolean runs = supervisor.runs(module);
+            ModuleStates.SignOfLife pulse = runs ? states.pulse(module) : null;
+            if (pulse != null && isDecided(pulse.phase())) {
+                return;
+            }
+            boolean ending = !runs || (pulse != null && pulse.phase() == Phase.CLOSING);
+            if (ending) {
+                refused(module, command, mark, runs);
+            }
+            if (pulse != null && pulse.phase() == Phase.STARTING) {
+                boolean hindered = pulse.state().substate() == Substate.NotReady;
+                if (hindered || System.nanoTime() - begun > TO_START.toNanos()) {
+                    answer.line(
+                            "The module %1$s still starts (%2$s): safekit log -m %1$s says what it waits for"
+                                    .formatted(module, pulse.state()));
+                    return;
+                }
+            }
+            if (pulse != null && pulse.phase() == Phase.ASKING) {
+                long now = System.nanoTime();
+                asked = asked == 0 ? now : asked;
+                boolean free =
+                        command == Command.primforce
+                                || (command == Command.prim && pulse.consistent());
+                Duration patience = free ? toAnswer : timeout.plus(TO_END);
+                if (now - asked > patience.toNanos()) {
+                    answer.line(waiting(module, command, pulse, timeout));
+                    return;
+                }
+            }
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+    }
+
+    /**
+     * Fails with the reason when the module ends before it has begun. Longer starts are not waited
+     * for.
+     *
+     * @param mark the last line of its log before it was started
+     */
+    void awaitBegin(String module, long mark, Answer answer) throws IOException, CommandFailed {
+        long begun = System.nanoTime();
+        while (!answer.isAbandoned() && System.nanoTime() - begun < TO_ANSWER.toNanos()) {
+            if (!supervisor.runs(module) && hasEnded(module, mark, answer)) {
+                return;
+            }
+            ModuleStates.SignOfLife pulse = states.pulse(module);
+            boolean begins =
+                    pulse == null
+                            || pulse.phase() == Phase.STOPPED
+                            || pulse.phase() == Phase.STARTING
+                            || pulse.phase() == Phase.CLOSING
+                            || pulse.state().state() == ModuleState.STOP;
+            if (!begins) {
+                return;
+            }
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+    }
+
+    /**
+     * Whether a module that was started and has no process now has ended. Fails when it never
+     * began. Returns false when its process died without a word, because safeadmin starts the next
+     * one at once.
+     */
+    private boolean hasEnded(String module, long mark, Answer answer) throws CommandFailed {
+        boolean restarts = supervisor.running().contains(module);
+        StartLog log = logAfter(module, mark);
+        if (restarts && log.lastWords() == null) {
+            return false;
+        }
+        if (!log.hasDecided()) {
+            throw new CommandFailed(ended(module, "did not start", log));
+        }
+        // It was only too quick to be seen, and the exit code must not depend on that.
+        answer.error(ended(module, "has stopped again", log));
+        return true;
+    }
+
+    private static boolean isDecided(@Nullable Phase phase) {
+        return switch (phase) {
+            case null -> false;
+            case STOPPED, STARTING, ASKING, CLOSING -> false;
+            default -> true;
+        };
+    }
+
+    /** Fails with the reason in the module's log. Returns when the log does not have it yet. */
+    private void refused(String module, Command command, long mark, boolean runs)
+            throws CommandFailed {
+        StartLog log = logAfter(module, mark);
+        String why = log.refusal();
+        if (why != null) {
+            boolean noPrimary = why.contains("second refused: the peer is");
+            throw new CommandFailed(noPrimary ? why + "\n" + startOther(module) : why);
+        }
+        if (!runs) {
+            String what = "ended before %s was decided".formatted(command);
+            throw new CommandFailed(ended(module, what, log));
+        }
+    }
+
+    private StartLog logAfter(String module, long mark) {
+        return new StartLog(
+                records.logAfter(module, mark, true).stream().map(LogEntry::line).toList());
+    }
+
+    /**
+     * Says why the module has ended. The last words of its process come first, because safeadmin
+     * knows only the exit code.
+     */
+    private String ended(String module, String what, StartLog log) {
+        String lastWords = log.lastWords();
+        return lastWords == null
+                ? new Endings(records).sentence(module, what)
+                : "the module %1$s %2$s: %3$s\nsafeadmin tries again until safekit stop -m %1$s"
+                        .formatted(module, what, lastWords);
+    }
+
+    private String startOther(String module) {
+        return "Start %2$s first: there safekit start -m %1$s, then here safekit second -m %1$s"
+                .formatted(module, supervisor.settings().peer(module));
+    }
+
+    private static String waiting(
+            String module, Command command, ModuleStates.SignOfLife pulse, Duration timeout) {
+        return pulse.state().substate() == Substate.NotReady || command == Command.second
+                ? "The module %1$s is %2$s: safekit log -m %1$s says what it waits for"
+                        .formatted(module, pulse.state())
+                : ("The other node does not answer: %s becomes primary when it has been silent"
+                                + " for %d s")
+                        .formatted(module, timeout.toSeconds());
+    }
+}

@@ -1,0 +1,150 @@
+package safekit.node.admin.health;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import safekit.core.base.ModuleState;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.replication.ReplicatedDirectory;
+import safekit.core.farm.MemberTable;
+import safekit.core.health.BypassProblem;
+import safekit.core.local.LocalMessage.Request;
+import safekit.core.status.Condition;
+import safekit.core.status.Matter;
+import safekit.core.status.ReportedProblem;
+import safekit.linux.fuse.FuseMount;
+import safekit.linux.mount.Bypasses;
+import safekit.linux.mount.Mount;
+import safekit.linux.mount.MountTable;
+import safekit.node.admin.install.Modules;
+import safekit.node.cluster.Cluster;
+import safekit.node.cluster.ClusterCommands;
+import safekit.node.cluster.ClusterMembers;
+import safekit.node.local.CommandFailed;
+import safekit.node.problem.ProblemBoard;
+
+/**
+ * Reports processes that can write to a replicated directory without replication. Searching all
+ * processes is not cheap, so it is done when the mounts have changed (as at each start of a
+ * module), while a problem is open, and otherwise once a minute. Used by the board's thread only.
+ */
+public final class BypassMonitor implements ProblemBoard.Source {
+    private static final System.Logger LOG = System.getLogger(BypassMonitor.class.getName());
+    private static final Duration INTERVAL = Duration.ofSeconds(60);
+    private static final Duration LOG_TIMEOUT = Duration.ofSeconds(5);
+
+    private final Modules modules;
+    private final ClusterCommands cluster;
+    private final ClusterMembers members;
+    private final ModuleProbe probe;
+    private final HealthChecker.Query query;
+    private @Nullable MountTable lastMounts;
+    private long lastSearch;
+    private List<ReportedProblem> open = List.of();
+
+    public BypassMonitor(
+            Modules modules,
+            ClusterCommands cluster,
+            ClusterMembers members,
+            ModuleProbe probe,
+            HealthChecker.Query query) {
+        this.modules = modules;
+        this.cluster = cluster;
+        this.members = members;
+        this.probe = probe;
+        this.query = query;
+    }
+
+    @Override
+    public List<ReportedProblem> find() throws IOException {
+        Cluster applied = cluster.current();
+        MountTable mounts = MountTable.read();
+        boolean recent = System.nanoTime() - lastSearch < INTERVAL.toNanos();
+        if (applied == null || (open.isEmpty() && recent && mounts.equals(lastMounts))) {
+            return List.of();
+        }
+        var found = new ArrayList<ReportedProblem>();
+        for (String module : modules.configured()) {
+            ModuleConfig config = modules.readable(module);
+            if (config != null) {
+                found.addAll(search(module, config, applied.ownNode(), mounts));
+            }
+        }
+        List<String> known = open.stream().map(each -> each.matter().what()).toList();
+        found.stream()
+                .filter(each -> !known.contains(each.matter().what()))
+                .forEach(each -> log(applied.ownNode(), each.reportedBy(applied.ownNode())));
+        lastMounts = mounts;
+        lastSearch = System.nanoTime();
+        open = found;
+        return found;
+    }
+
+    private List<ReportedProblem> search(
+            String module, ModuleConfig config, String self, MountTable mounts) throws IOException {
+        var found = new ArrayList<ReportedProblem>();
+        for (ReplicatedDirectory replicated : config.directories()) {
+            String directory = replicated.directory();
+            for (Bypasses.Bypass bypass : Bypasses.find(Path.of(directory), FuseMount.TYPE)) {
+                var problem = new BypassProblem(module, directory, secondary(module, self));
+                found.add(describe(problem, bypass, mounts));
+            }
+        }
+        return found;
+    }
+
+    private static ReportedProblem describe(
+            BypassProblem problem, Bypasses.Bypass bypass, MountTable mounts) {
+        String path = bypass.path();
+        List<Long> pids = bypass.processes().stream().map(Bypasses.Holder::pid).toList();
+        String name = pids.isEmpty() ? "" : bypass.processes().getFirst().name();
+        return switch (bypass.kind()) {
+            case SECOND_MOUNT -> {
+                Mount mount = mounts.containing(Path.of(path));
+                yield problem.secondMount(path, mount == null ? path : mount.point());
+            }
+            case OTHER_NAMESPACE -> problem.otherNamespace(path, name, pids);
+            case OPEN_FILE -> problem.openFile(path, name, pids.getFirst());
+            case WORKING_DIRECTORY -> problem.workingDirectory(path, name, pids.getFirst());
+        };
+    }
+
+    /** The node on which the module is SECOND; empty if there is none. */
+    private String secondary(String module, String self) {
+        if (isSecondary(probe.lastKnown().get(module))) {
+            return self;
+        }
+        for (MemberTable table : members.others()) {
+            if (isSecondary(Condition.parse(table.conditions().getOrDefault(module, "")))) {
+                return table.confinfo().node();
+            }
+        }
+        return "";
+    }
+
+    private static boolean isSecondary(@Nullable Condition condition) {
+        return condition != null && condition.state().state() == ModuleState.SECOND;
+    }
+
+    /** Writes to the module's log on another thread, because the log's disk may hang. */
+    private void log(String self, Matter matter) {
+        var request =
+                Request.of(
+                        "root",
+                        "printe",
+                        "module=" + matter.module(),
+                        "message=" + matter.what() + ". " + matter.cause());
+        Runnable write =
+                () -> {
+                    try {
+                        String _ = query.ask(self, request, LOG_TIMEOUT);
+                    } catch (IOException | CommandFailed failed) {
+                        LOG.log(System.Logger.Level.WARNING, matter.what(), failed);
+                    }
+                };
+        Thread.ofPlatform().name("log a bypass").daemon().start(write);
+    }
+}

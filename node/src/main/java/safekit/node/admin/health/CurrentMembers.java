@@ -1,0 +1,54 @@
+package safekit.node.admin.health;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeoutException;
+import safekit.core.local.LocalMessage.Request;
+import safekit.core.status.Member;
+import safekit.core.status.MemberText;
+
+/**
+ * Asks other nodes to check their modules now. Their tables can be several seconds old, which is
+ * too old for "All is well". Thread-safe.
+ */
+public final class CurrentMembers {
+    /** The request to which a node answers with a {@link MemberText}. */
+    public static final String REQUEST = "status node";
+
+    private static final System.Logger LOG = System.getLogger(CurrentMembers.class.getName());
+
+    /** Longer than a node waits for its own module processes. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(8);
+
+    private final HealthChecker.Query query;
+    private final TimedTasks tasks = new TimedTasks();
+
+    public CurrentMembers(HealthChecker.Query query) {
+        this.query = query;
+    }
+
+    /**
+     * Asks all nodes at once. A node that cannot be asked is left out: it may be of an earlier
+     * version, or the cluster may have no key.
+     */
+    public Map<String, Member> ask(Collection<String> nodes) {
+        var request = Request.of("root", REQUEST);
+        var asked = new TreeMap<String, TimedTasks.Running<String>>();
+        for (String node : nodes) {
+            asked.put(node, tasks.start(node, TIMEOUT, () -> query.ask(node, request, TIMEOUT)));
+        }
+        var members = new TreeMap<String, Member>();
+        asked.forEach(
+                (node, answer) -> {
+                    try {
+                        members.put(node, MemberText.parse(node, answer.await().lines().toList()));
+                    } catch (IOException | TimeoutException e) {
+                        LOG.log(System.Logger.Level.DEBUG, "status of {0}: {1}", node, e);
+                    }
+                });
+        return members;
+    }
+}

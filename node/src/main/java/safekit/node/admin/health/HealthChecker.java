@@ -1,0 +1,186 @@
+package safekit.node.admin.health;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.concurrent.TimeoutException;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.service.Mode;
+import safekit.core.health.CheckedModule;
+import safekit.core.health.Fact;
+import safekit.core.health.FactCodec;
+import safekit.core.health.HealthCheck;
+import safekit.core.health.HealthReport;
+import safekit.core.health.ModuleHealth;
+import safekit.core.health.NodeFacts;
+import safekit.core.local.LocalMessage.Request;
+import safekit.node.admin.install.Modules;
+import safekit.node.cluster.ClusterCommands;
+import safekit.node.cluster.ClusterMembers;
+import safekit.node.home.Home;
+import safekit.node.local.CommandFailed;
+
+/**
+ * Runs the health check of a module. In a first round all its nodes deliver their facts; in a
+ * second one they look up the accounts that any of them has named, and read their clocks. The nodes
+ * are asked in parallel, and the timeouts of both rounds add up to less than 10 seconds.
+ * Thread-safe.
+ */
+public final class HealthChecker {
+    /** The request of the first round. */
+    public static final String FACTS = "healthcheck facts";
+
+    /** The request of the second round. */
+    public static final String ACCOUNTS = "healthcheck accounts";
+
+    private static final Duration FIRST_ROUND = Duration.ofSeconds(6);
+    private static final Duration SECOND_ROUND = Duration.ofMillis(2500);
+    private static final Duration WHOLE_CHECK = Duration.ofSeconds(9);
+
+    private final Home home;
+    private final Modules modules;
+    private final ClusterCommands cluster;
+    private final ClusterMembers members;
+    private final Query query;
+
+    /** Runs a request on a node of the cluster and returns its output. */
+    @FunctionalInterface
+    public interface Query {
+        String ask(String node, Request request, Duration timeout)
+                throws IOException, CommandFailed;
+    }
+
+    public HealthChecker(
+            Home home,
+            Modules modules,
+            ClusterCommands cluster,
+            ClusterMembers members,
+            Query query) {
+        this.home = home;
+        this.modules = modules;
+        this.cluster = cluster;
+        this.members = members;
+        this.query = query;
+    }
+
+    /** Runs all checks of these modules. */
+    public HealthReport report(List<String> names) throws IOException, CommandFailed {
+        String self = cluster.required().ownNode();
+        var tasks = new TimedTasks();
+        var running = new ArrayList<TimedTasks.Running<ModuleHealth>>();
+        names.forEach(name -> running.add(tasks.start(name, WHOLE_CHECK, () -> check(name, true))));
+        var results = new ArrayList<ModuleHealth>();
+        for (TimedTasks.Running<ModuleHealth> each : running) {
+            try {
+                results.add(each.await());
+            } catch (TimeoutException late) {
+                throw new CommandFailed(
+                        "the health check timed out: this node is overloaded, or the disk of %s hangs"
+                                .formatted(home.var()));
+            }
+        }
+        return new HealthReport(self, results);
+    }
+
+    /**
+     * @param full whether to include the checks that can only produce warnings
+     */
+    ModuleHealth check(String module, boolean full) throws IOException, CommandFailed {
+        ModuleConfig config = modules.active(module);
+        if (config == null) {
+            throw new CommandFailed("the module %s is not configured".formatted(module));
+        }
+        var first = new ArrayList<>(List.of(FACTS, "module=" + module));
+        if (full) {
+            first.add("full=on");
+        }
+        List<String> names = ModuleNodes.of(cluster.required(), home.module(module), config);
+        var nodes = new ArrayList<NodeFacts>();
+        // Status waits briefly for the background check, which therefore skips unreachable nodes.
+        Map<String, String> skipped = full ? Map.of() : members.silent();
+        List<String> asked = names.stream().filter(node -> !skipped.containsKey(node)).toList();
+        Map<String, List<Fact>> facts = round(asked, first, FIRST_ROUND);
+        List<Fact> offline = List.of(new Fact.NoAnswer(Fact.Cause.OFFLINE, ""));
+        names.forEach(node -> nodes.add(new NodeFacts(node, facts.getOrDefault(node, offline))));
+        if (config.mode() == Mode.MIRROR && names.size() > 2) {
+            // The pair is not known yet, so all nodes were asked.
+            var other = new Fact.NoAnswer(Fact.Cause.NOT_CONFIGURED, "");
+            nodes.removeIf(node -> node.facts().contains(other));
+        }
+        List<String> second =
+                List.of(ACCOUNTS, keys(nodes, Fact.Kind.USER), keys(nodes, Fact.Kind.GROUP));
+        List<String> answered =
+                nodes.stream().filter(NodeFacts::answered).map(NodeFacts::node).toList();
+        Map<String, List<Fact>> accounts = round(answered, second, SECOND_ROUND);
+        nodes.replaceAll(node -> node.with(accounts.getOrDefault(node.node(), List.of())));
+        String userconfig = home.module(module).userconfig().toString();
+        return HealthCheck.compare(CheckedModule.of(module, config, userconfig), nodes);
+    }
+
+    /**
+     * The option with the names and ids of all accounts of this kind that any node has reported.
+     */
+    private static String keys(List<NodeFacts> nodes, Fact.Kind kind) {
+        var keys = new TreeSet<String>();
+        for (NodeFacts node : nodes) {
+            node.all(Fact.Account.class).stream()
+                    .filter(account -> account.kind() == kind)
+                    .forEach(account -> keys.addAll(List.of(account.name(), "" + account.id())));
+        }
+        return (kind == Fact.Kind.USER ? "users=" : "groups=") + String.join("\n", keys);
+    }
+
+    private Map<String, List<Fact>> round(
+            List<String> nodes, List<String> words, Duration timeout) {
+        var request = Request.of("root", words.toArray(String[]::new));
+        var tasks = new TimedTasks();
+        var running = new LinkedHashMap<String, TimedTasks.Running<List<Fact>>>();
+        for (String node : nodes) {
+            running.put(node, tasks.start(node, timeout, () -> ask(node, request, timeout)));
+        }
+        var answers = new LinkedHashMap<String, List<Fact>>();
+        running.forEach(
+                (node, task) -> {
+                    try {
+                        answers.put(node, task.await());
+                    } catch (TimeoutException late) {
+                        answers.put(
+                                node, noAnswer(node, Fact.Cause.TIMEOUT, "" + late.getMessage()));
+                    } catch (IOException failed) {
+                        answers.put(
+                                node, noAnswer(node, Fact.Cause.FAILED, "" + failed.getMessage()));
+                    }
+                });
+        return answers;
+    }
+
+    private List<Fact> ask(String node, Request request, Duration timeout) throws IOException {
+        long sent = System.currentTimeMillis();
+        String output;
+        try {
+            // The connection is closed later than the round ends, so a timeout is seen as one.
+            output = query.ask(node, request, timeout.plusSeconds(1));
+        } catch (CommandFailed failed) {
+            boolean old = failed.sentence().contains("is not available in this version");
+            return noAnswer(
+                    node, old ? Fact.Cause.OLD_VERSION : Fact.Cause.FAILED, failed.sentence());
+        }
+        long half = Math.abs(System.currentTimeMillis() - sent) / 2;
+        return FactCodec.parse(output).stream()
+                .map(
+                        fact ->
+                                fact instanceof Fact.Clock clock
+                                        ? new Fact.Clock(clock.millis() - sent - half, half)
+                                        : fact)
+                .toList();
+    }
+
+    private List<Fact> noAnswer(String node, Fact.Cause cause, String detail) {
+        boolean offline = cause != Fact.Cause.OLD_VERSION && members.silent().containsKey(node);
+        return List.of(new Fact.NoAnswer(offline ? Fact.Cause.OFFLINE : cause, detail));
+    }
+}

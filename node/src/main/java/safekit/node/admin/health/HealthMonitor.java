@@ -1,0 +1,128 @@
+package safekit.node.admin.health;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.farm.MemberTable;
+import safekit.core.health.HealthWatch;
+import safekit.core.status.Condition;
+import safekit.core.status.ReportedProblem;
+import safekit.node.admin.install.Modules;
+import safekit.node.cluster.Cluster;
+import safekit.node.cluster.ClusterCommands;
+import safekit.node.cluster.ClusterMembers;
+import safekit.node.home.Home;
+import safekit.node.local.CommandFailed;
+import safekit.node.problem.ProblemBoard;
+
+/**
+ * Repeats the health check in the background and reports its errors to {@code safekit status}. A
+ * poll costs only a few stat calls unless {@link HealthWatch} decides that a check is due. Used by
+ * the board's thread only.
+ */
+public final class HealthMonitor {
+    private static final String SUBJECT = "whether the standby could take over";
+
+    /** Changes to these files are what usually breaks or repairs a standby. */
+    private static final List<Path> WATCHED =
+            Stream.of("/etc/passwd", "/etc/group", "/etc/systemd/system").map(Path::of).toList();
+
+    private final Home home;
+    private final Modules modules;
+    private final ClusterCommands cluster;
+    private final ClusterMembers members;
+    private final ModuleProbe probe;
+    private final HealthChecker checker;
+    private final Map<String, HealthWatch> watches = new TreeMap<>();
+
+    public HealthMonitor(
+            Home home,
+            Modules modules,
+            ClusterCommands cluster,
+            ClusterMembers members,
+            ModuleProbe probe,
+            HealthChecker checker) {
+        this.home = home;
+        this.modules = modules;
+        this.cluster = cluster;
+        this.members = members;
+        this.probe = probe;
+        this.checker = checker;
+    }
+
+    public void register(ProblemBoard board) {
+        board.addSource(SUBJECT, () -> poll(board));
+    }
+
+    private List<ReportedProblem> poll(ProblemBoard board) throws IOException {
+        Cluster applied = cluster.current();
+        Map<String, Condition> own = applied == null ? Map.of() : probe.lastKnown();
+        watches.keySet().retainAll(own.keySet());
+        var due = new ArrayList<String>();
+        for (Map.Entry<String, Condition> module : own.entrySet()) {
+            String name = module.getKey();
+            HealthWatch watch = watches.computeIfAbsent(name, HealthWatch::new);
+            if (watch.observe(observation(name, module.getValue(), applied), now())) {
+                due.add(name);
+            }
+        }
+        due.forEach(this::updateScope);
+        for (String name : due) {
+            // Until its first check has finished, a pair must not be called well.
+            board.replace(SUBJECT, problems());
+            check(name);
+        }
+        return problems();
+    }
+
+    private void updateScope(String name) {
+        ModuleConfig config = modules.readable(name);
+        watches.computeIfAbsent(name, HealthWatch::new)
+                .setDirectories(config == null ? "" : config.replicatedPart());
+    }
+
+    private void check(String name) {
+        HealthWatch watch = watches.computeIfAbsent(name, HealthWatch::new);
+        try {
+            watch.finished(checker.check(name, false), now());
+        } catch (IOException | CommandFailed failed) {
+            watch.failed(String.valueOf(failed.getMessage()), now());
+        }
+    }
+
+    private HealthWatch.Observation observation(
+            String module, Condition own, @Nullable Cluster applied) {
+        var conditions = new ArrayList<>(List.of(own));
+        var versions = new ArrayList<String>();
+        versions.add(applied == null ? "" : applied.signature());
+        versions.add(Packages.databaseVersion());
+        Stream.concat(WATCHED.stream(), Stream.of(home.module(module).safeconf()))
+                .forEach(file -> versions.add("" + file.toFile().lastModified()));
+        for (MemberTable table : members.others()) {
+            table.modules().stream()
+                    .filter(each -> each.name().equals(module))
+                    .forEach(each -> versions.add(table.confinfo().node() + each));
+            Condition other = Condition.parse(table.conditions().getOrDefault(module, ""));
+            if (other != null) {
+                conditions.add(other);
+            }
+        }
+        return new HealthWatch.Observation(
+                conditions.stream().map(Condition::state).toList(), versions);
+    }
+
+    private List<ReportedProblem> problems() {
+        return watches.values().stream().flatMap(watch -> watch.problems().stream()).toList();
+    }
+
+    private static Duration now() {
+        return Duration.ofNanos(System.nanoTime());
+    }
+}

@@ -1,0 +1,180 @@
+package safekit.node.admin.health;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeoutException;
+import safekit.core.base.ModuleState;
+import safekit.core.base.Substate;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.network.Heart;
+import safekit.core.config.module.network.Heartbeat;
+import safekit.core.config.module.replication.ReplicatedDirectory;
+import safekit.core.health.Fact;
+import safekit.core.health.Fact.Topic;
+import safekit.core.status.Condition;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.install.Requirements;
+import safekit.node.cluster.Cluster;
+import safekit.node.cluster.ClusterCommands;
+import safekit.node.home.Home;
+import safekit.node.home.ModuleHome;
+import safekit.node.local.CommandFailed;
+
+/**
+ * Collects this node's facts about a module. Each topic has its own thread and a deadline, so a
+ * disk or a service that hangs costs only the facts that depend on it. Thread-safe.
+ */
+public final class LocalFacts {
+    private static final Duration STATE_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration TOPIC_TIMEOUT = Duration.ofMillis(3500);
+    private static final Duration ACCOUNTS_TIMEOUT = Duration.ofSeconds(2);
+
+    private final Home home;
+    private final Modules modules;
+    private final ClusterCommands cluster;
+    private final ModuleProbe probe;
+    private final TimedTasks tasks = new TimedTasks();
+    private final Packages packages = new Packages();
+
+    public LocalFacts(Home home, Modules modules, ClusterCommands cluster, ModuleProbe probe) {
+        this.home = home;
+        this.modules = modules;
+        this.cluster = cluster;
+        this.probe = probe;
+    }
+
+    /**
+     * @param full whether to include the facts that can only lead to warnings
+     */
+    public List<Fact> collect(String module, boolean full) throws IOException, CommandFailed {
+        ModuleConfig config = modules.active(module);
+        if (config == null) {
+            return List.of(new Fact.NoAnswer(Fact.Cause.NOT_CONFIGURED, ""));
+        }
+        Optional<Condition> before = condition(module);
+        var running = new EnumMap<Topic, TimedTasks.Running<List<Fact>>>(Topic.class);
+        topics(home.module(module), config, before, full)
+                .forEach(
+                        (topic, work) ->
+                                running.put(
+                                        topic,
+                                        tasks.start(module + " " + topic, TOPIC_TIMEOUT, work)));
+        var facts = new ArrayList<Fact>();
+        running.forEach((topic, task) -> facts.addAll(await(topic, task)));
+        probe.seriousProblems(module).forEach(problem -> facts.add(new Fact.Problem(problem)));
+        Optional<Condition> after = condition(module);
+        if (after.isPresent() && after.map(Condition::state).equals(before.map(Condition::state))) {
+            facts.add(new Fact.State(after.get()));
+        } else {
+            // Mounts come and go during a transition, so an obstacle may be a false one.
+            facts.removeIf(Fact.StartObstacle.class::isInstance);
+        }
+        return facts;
+    }
+
+    /** The accounts with these names or ids, and the time of this node's clock. */
+    public List<Fact> accounts(List<String> users, List<String> groups) {
+        var facts = new ArrayList<Fact>(List.of(new Fact.Clock(System.currentTimeMillis(), 0)));
+        facts.addAll(
+                await(
+                        Topic.ACCOUNTS,
+                        tasks.start(
+                                "accounts",
+                                ACCOUNTS_TIMEOUT,
+                                () -> AccountFacts.lookUp(users, groups))));
+        return facts;
+    }
+
+    private Map<Topic, Callable<List<Fact>>> topics(
+            ModuleHome module, ModuleConfig config, Optional<Condition> state, boolean full)
+            throws CommandFailed {
+        Cluster applied = cluster.required();
+        var services = new ServiceFacts(config, packages);
+        var topics = new EnumMap<Topic, Callable<List<Fact>>>(Topic.class);
+        // Status already explains a module that does not run.
+        if (isReady(state) || (full && isIn(state, ModuleState.STOP))) {
+            topics.put(Topic.REQUIREMENTS, () -> requirements(module, config));
+        }
+        topics.put(Topic.VOLUMES, () -> eachDirectory(config, VolumeFacts::of));
+        topics.put(Topic.OWNERS, () -> eachDirectory(config, OwnerSample::of));
+        topics.put(Topic.SERVICES, services::units);
+        topics.put(Topic.PACKAGES, services::packages);
+        if (full) {
+            topics.put(Topic.CONFIGURATION, services::configuration);
+            topics.put(Topic.NETWORK, () -> network(applied, module, config, state));
+        }
+        return topics;
+    }
+
+    private static boolean isReady(Optional<Condition> state) {
+        return state.filter(now -> now.state().substate() == Substate.Ready).isPresent();
+    }
+
+    private static boolean isIn(Optional<Condition> state, ModuleState wanted) {
+        return state.filter(now -> now.state().state() == wanted).isPresent();
+    }
+
+    private static List<Fact> await(Topic topic, TimedTasks.Running<List<Fact>> task) {
+        try {
+            return task.await();
+        } catch (TimeoutException late) {
+            return List.of(new Fact.Gap(topic, String.valueOf(late.getMessage()), true));
+        } catch (IOException failed) {
+            return List.of(new Fact.Gap(topic, String.valueOf(failed.getMessage()), false));
+        }
+    }
+
+    /** Empty when the module's process does not answer in time. */
+    private Optional<Condition> condition(String module) throws IOException {
+        try {
+            return tasks.start(module + " state", STATE_TIMEOUT, () -> probe.condition(module))
+                    .await();
+        } catch (TimeoutException late) {
+            return Optional.empty();
+        }
+    }
+
+    private static List<Fact> requirements(ModuleHome module, ModuleConfig config)
+            throws IOException {
+        String unmet = Requirements.unmet(module, config);
+        return unmet.isEmpty() ? List.of() : List.of(new Fact.StartObstacle(unmet));
+    }
+
+    private interface DirectoryFacts {
+        List<Fact> of(ReplicatedDirectory directory) throws IOException;
+    }
+
+    private static List<Fact> eachDirectory(ModuleConfig config, DirectoryFacts collector)
+            throws IOException {
+        var facts = new ArrayList<Fact>();
+        for (ReplicatedDirectory directory : config.directories()) {
+            facts.addAll(collector.of(directory));
+        }
+        return facts;
+    }
+
+    private List<Fact> network(
+            Cluster applied, ModuleHome module, ModuleConfig config, Optional<Condition> state)
+            throws IOException, TimeoutException {
+        var peers = new ArrayList<>(ModuleNodes.of(applied, module, config));
+        peers.remove(applied.ownNode());
+        int id = modules.id(module);
+        boolean paired = isIn(state, ModuleState.PRIM) || isIn(state, ModuleState.SECOND);
+        var facts = new ArrayList<>(NetworkFacts.of(applied, peers, config, id, paired));
+        Heart heart = config.heart();
+        if (heart != null && isReady(state)) {
+            for (Heartbeat each : heart.heartbeats()) {
+                String value = probe.resource(module.name(), "heartbeat." + each.ident());
+                String lan = each.lan().isLegacy() ? each.ident() : each.lan().name();
+                facts.add(new Fact.Heartbeat(lan, heart.port(id), value.equals("up")));
+            }
+        }
+        return facts;
+    }
+}

@@ -1,0 +1,65 @@
+package safekit.node.admin.health;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import safekit.core.local.LocalMessage.Request;
+import safekit.core.status.Condition;
+import safekit.core.status.ReportedProblem;
+import safekit.node.admin.supervision.ClusterSight;
+import safekit.node.admin.supervision.ModuleCalls;
+import safekit.node.admin.table.ModuleConditions;
+
+/** Reads the state of this node's modules for the health check. Thread-safe. */
+public final class ModuleProbe {
+    private final ModuleCalls calls;
+    private final ModuleConditions conditions;
+    private final ClusterSight sight;
+
+    public ModuleProbe(ModuleCalls calls, ModuleConditions conditions, ClusterSight sight) {
+        this.calls = calls;
+        this.conditions = conditions;
+        this.sight = sight;
+    }
+
+    /** The conditions of all modules, as of their last signs of life. Does not wait. */
+    Map<String, Condition> lastKnown() {
+        return conditions.now(sight.conditions());
+    }
+
+    /** The condition at this moment; empty when the module's process does not answer. */
+    Optional<Condition> condition(String module) {
+        if (!sight.runs(module)) {
+            return Optional.ofNullable(lastKnown().get(module));
+        }
+        try {
+            return ask(module, "pulse").lines().skip(1).findFirst().map(Condition::parse);
+        } catch (IOException startingOrEnding) {
+            return Optional.empty();
+        }
+    }
+
+    /** The module's open problems that affect its application or its data. */
+    List<ReportedProblem> seriousProblems(String module) {
+        return conditions.problems(sight.conditions()).stream()
+                .filter(each -> each.matter().module().equals(module))
+                .filter(each -> each.impact() != ReportedProblem.Impact.NONE)
+                .toList();
+    }
+
+    /** The value of a resource of a running module. */
+    String resource(String module, String name) throws IOException {
+        return ask(module, "get", name).strip();
+    }
+
+    private String ask(String module, String... words) throws IOException {
+        var text = new StringBuilder();
+        int _ =
+                calls.ask(
+                        module,
+                        Request.of("safeadmin", words),
+                        output -> text.append(output.text()));
+        return text.toString();
+    }
+}

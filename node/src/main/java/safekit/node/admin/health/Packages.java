@@ -1,0 +1,137 @@
+package safekit.node.admin.health;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import safekit.core.health.Fact;
+
+/**
+ * Finds the packages of a service with dpkg or rpm. The queries are slow, so their results are kept
+ * until the package database changes. Thread-safe.
+ */
+final class Packages {
+    private static final Path DPKG = Path.of("/var/lib/dpkg/status");
+    private static final Path RPM = Path.of("/var/lib/rpm");
+    private static final int NOT_FOUND = 1;
+
+    private final Map<List<String>, Installed> cache = new ConcurrentHashMap<>();
+
+    /**
+     * The packages of one service.
+     *
+     * @param configFiles the configuration files that these packages declare
+     */
+    record Installed(String databaseVersion, List<Fact> packages, List<String> configFiles) {}
+
+    /** A text that changes whenever packages are installed or removed. */
+    static String databaseVersion() {
+        return Stream.of("rpmdb.sqlite", "rpmdb.sqlite-wal", "Packages", "Packages.db")
+                .map(name -> " " + RPM.resolve(name).toFile().lastModified())
+                .reduce("" + DPKG.toFile().lastModified(), String::concat);
+    }
+
+    /** The first word of a service's name: {@code redis} for redis-server.service. */
+    static String family(String service) {
+        return service.replaceFirst("(?s)[^A-Za-z0-9_].*", "");
+    }
+
+    /**
+     * The packages that own these files of the service, and those of the same family: the unit of
+     * PostgreSQL belongs to postgresql-common, but the server is in postgresql-15.
+     */
+    Installed of(String service, List<String> files) throws IOException {
+        List<String> key = Stream.concat(Stream.of(service), files.stream()).toList();
+        String version = databaseVersion();
+        Installed known = cache.get(key);
+        if (known == null || !known.databaseVersion().equals(version)) {
+            if (Files.exists(DPKG)) {
+                known = fromDpkg(version, service, files);
+            } else if (Files.exists(RPM)) {
+                known = fromRpm(version, service, files);
+            } else {
+                throw new IOException("neither dpkg nor rpm is in use");
+            }
+            cache.put(key, known);
+        }
+        return known;
+    }
+
+    private static List<String> patterns(String service) {
+        String family = family(service);
+        return family.isEmpty() ? List.of(service) : List.of(family, family + "-*");
+    }
+
+    private static Installed fromDpkg(String version, String service, List<String> files)
+            throws IOException {
+        var names = new LinkedHashSet<>(patterns(service));
+        // With a merged /usr, dpkg knows a file under only one of its two paths.
+        List<String> paths =
+                files.stream()
+                        .flatMap(
+                                file ->
+                                        Stream.of(
+                                                file,
+                                                file.startsWith("/usr/")
+                                                        ? file.substring(4)
+                                                        : "/usr" + file))
+                        .toList();
+        if (!paths.isEmpty()) {
+            Program.output(NOT_FOUND, List.of("dpkg-query", "-S", "--"), paths)
+                    .lines()
+                    .filter(line -> line.contains(": /") && !line.startsWith("diversion "))
+                    .forEach(line -> names.add(line.replaceFirst("[:,].*", "")));
+        }
+        String format = "-f=${db:Status-Status}\\t${Package}\\t${Version}\\n${Conffiles}\\n";
+        var packages = new ArrayList<Fact>();
+        var configFiles = new ArrayList<String>();
+        boolean installed = false;
+        String output =
+                Program.output(
+                        NOT_FOUND, List.of("dpkg-query", "-W", format, "--"), List.copyOf(names));
+        for (String line : output.lines().toList()) {
+            String[] fields = line.split("\t", -1);
+            if (fields.length == 3) {
+                installed = !fields[0].equals("not-installed") && !fields[0].equals("config-files");
+                if (installed) {
+                    packages.add(
+                            new Fact.InstalledPackage(service, fields[1], fields[2], "apt-get"));
+                }
+            } else if (installed && line.startsWith(" /")) {
+                configFiles.add(
+                        line.strip().replaceFirst(" \\S+( obsolete| remove-on-upgrade)*$", ""));
+            }
+        }
+        return new Installed(version, packages, configFiles);
+    }
+
+    private static Installed fromRpm(String version, String service, List<String> files)
+            throws IOException {
+        String format = "--queryformat=%{NAME}\\t%{EVR}\\n";
+        var output = new StringBuilder();
+        output.append(
+                Program.output(NOT_FOUND, List.of("rpm", "-qa", format, "--"), patterns(service)));
+        for (String file : files) {
+            output.append(Program.output(NOT_FOUND, List.of("rpm", "-qf", format), List.of(file)));
+        }
+        String installer = Files.exists(Path.of("/usr/bin/zypper")) ? "zypper" : "dnf";
+        var packages = new ArrayList<Fact>();
+        var names = new ArrayList<String>();
+        for (String line : output.toString().lines().distinct().toList()) {
+            String[] fields = line.split("\t", -1);
+            if (fields.length == 2) {
+                packages.add(new Fact.InstalledPackage(service, fields[0], fields[1], installer));
+                names.add(fields[0]);
+            }
+        }
+        String listed =
+                names.isEmpty() ? "" : Program.output(NOT_FOUND, List.of("rpm", "-qc"), names);
+        return new Installed(
+                version, packages, listed.lines().filter(line -> line.startsWith("/")).toList());
+    }
+}

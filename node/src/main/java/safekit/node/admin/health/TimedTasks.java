@@ -1,0 +1,57 @@
+package safekit.node.admin.health;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Runs tasks that may block for ever, for example on a disk that hangs, and waits for each only
+ * until its deadline. Such a thread cannot be interrupted, so no further one is started for the
+ * same key until it has ended. Thread-safe.
+ */
+final class TimedTasks {
+    private final Map<String, Future<?>> overdue = new ConcurrentHashMap<>();
+
+    /** A task that was started. */
+    @FunctionalInterface
+    interface Running<T> {
+        /** Waits for the result. Any failure of the task becomes an IOException. */
+        T await() throws IOException, TimeoutException;
+    }
+
+    <T> Running<T> start(String key, Duration timeout, Callable<T> work) {
+        overdue.values().removeIf(Future::isDone);
+        if (overdue.containsKey(key)) {
+            return () -> {
+                throw new TimeoutException("an earlier attempt still hangs");
+            };
+        }
+        long deadline = System.nanoTime() + timeout.toNanos();
+        var task = new FutureTask<>(work);
+        Thread.ofPlatform().name("health check: " + key).daemon().start(task);
+        return () -> {
+            try {
+                return task.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+            } catch (TimeoutException late) {
+                overdue.put(key, task);
+                throw new TimeoutException("no answer within %s ms".formatted(timeout.toMillis()));
+            } catch (ExecutionException failed) {
+                Throwable cause = failed.getCause();
+                boolean plain = cause != null && cause.getClass() == IOException.class;
+                throw new IOException(
+                        plain && cause != null ? cause.getMessage() : String.valueOf(cause),
+                        failed);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IOException("interrupted", e);
+            }
+        };
+    }
+}

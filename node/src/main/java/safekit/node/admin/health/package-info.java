@@ -1,0 +1,12 @@
+/**
+ * The I/O of {@code safekit healthcheck}; the decisions are in {@link safekit.core.health}.
+ *
+ * <ul>
+ *   <li>{@link safekit.node.admin.health.LocalFacts} collects the facts of this node.
+ *   <li>{@link safekit.node.admin.health.HealthChecker} asks all nodes of a module for their facts.
+ *   <li>{@link safekit.node.admin.health.HealthMonitor} repeats the check for {@code safekit
+ *       status}.
+ *   <li>{@link safekit.node.admin.health.BypassMonitor} looks for writes that bypass replication.
+ * </ul>
+ */
+package safekit.node.admin.health;

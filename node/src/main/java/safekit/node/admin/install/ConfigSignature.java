@@ -1,0 +1,88 @@
+package safekit.node.admin.install;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.TreeMap;
+import safekit.core.base.Check;
+import safekit.node.disk.FileTree;
+
+/**
+ * Tells whether two configurations of a module are the same. The signature is a SHA-256 over the
+ * sorted names and the contents of {@code conf/} and {@code bin/}.
+ *
+ * @param date latest change of a file in seconds since 1970
+ */
+public record ConfigSignature(String hex, long date) {
+    /**
+     * Stands in the first lines of files that {@code safekit config} writes beside the scripts. The
+     * signature leaves them out, because the user has not written them.
+     */
+    static final String WRITTEN = "# Written by safekit config: ";
+
+    private static final int PIECE = 65_536;
+    private static final String COMPLETE = "conf/safeconf.xml";
+
+    /** Computes the signature of a configuration in this directory. */
+    public static ConfigSignature of(Path directory) throws IOException {
+        MessageDigest all = sha256();
+        long date = 0;
+        for (Path file : files(directory)) {
+            byte[] name = directory.relativize(file).toString().getBytes(StandardCharsets.UTF_8);
+            all.update(sha256().digest(name));
+            all.update(content(file));
+            date = Math.max(date, Files.getLastModifiedTime(file).toMillis() / 1000);
+        }
+        return new ConfigSignature(HexFormat.of().formatHex(all.digest()), date);
+    }
+
+    /** The files that count, sorted by name. */
+    static List<Path> files(Path directory) throws IOException {
+        TreeMap<String, Path> files = new TreeMap<>();
+        for (String part : new String[] {"bin", "conf"}) {
+            for (Path file : FileTree.files(directory.resolve(part))) {
+                if (!isWritten(file)) {
+                    files.put(directory.relativize(file).toString(), file);
+                }
+            }
+        }
+        files.remove(COMPLETE);
+        return List.copyOf(files.values());
+    }
+
+    private static boolean isWritten(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] begin = in.readNBytes(2 * WRITTEN.length());
+            return new String(begin, StandardCharsets.ISO_8859_1).contains(WRITTEN);
+        }
+    }
+
+    /**
+     * The hash of a file. It is read in pieces, because a module may have programs that are larger
+     * than the memory of safeadmin.
+     */
+    private static byte[] content(Path file) throws IOException {
+        MessageDigest digest = sha256();
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] piece = new byte[PIECE];
+            for (int length = in.read(piece); length >= 0; length = in.read(piece)) {
+                digest.update(piece, 0, length);
+            }
+        }
+        return digest.digest();
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new Check.BrokenInvariant("every JDK has SHA-256: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,217 @@
+package safekit.node.admin.install;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import safekit.core.config.Finding;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.ModuleReader;
+import safekit.core.config.module.ModuleXml;
+import safekit.core.config.xml.XmlBytes;
+import safekit.node.cluster.Cluster;
+import safekit.node.disk.DurableFile;
+import safekit.node.disk.FileTree;
+import safekit.node.errd.Systemctl;
+import safekit.node.home.Home;
+import safekit.node.home.ModuleHome;
+import safekit.node.local.Answer;
+import safekit.node.local.CommandFailed;
+
+/**
+ * Does {@code config}, {@code confcheck}, {@code confinfo} and {@code deconfig}. The caller makes
+ * sure that only one of them runs at a time, and that the module is stopped or can take over the
+ * change.
+ */
+public final class Configuration {
+
+    /**
+     * A module that may be running on the active configuration while {@code config} replaces it.
+     */
+    public interface User {
+        /** Stands for a module that does not run. */
+        User NOBODY =
+                new User() {
+                    @Override
+                    public void admit(ModuleHome module, ModuleConfig next) {}
+
+                    @Override
+                    public void reconfigure() {}
+                };
+
+        /**
+         * Refuses the next configuration, with every reason, when it cannot be taken over. Nothing
+         * has changed yet.
+         */
+        void admit(ModuleHome module, ModuleConfig next) throws IOException, CommandFailed;
+
+        /**
+         * Takes over the configuration that is active now. When this fails, the former one becomes
+         * active again.
+         */
+        void reconfigure() throws IOException, CommandFailed;
+    }
+
+    private final Home home;
+    private final Modules modules;
+
+    /** Configures the modules of this installation. */
+    public Configuration(Home home, Modules modules) {
+        this.home = home;
+        this.modules = modules;
+    }
+
+    /**
+     * Makes the configuration that administrators edit the active one. After an error the former
+     * one stays.
+     *
+     * @param environment of the caller, for macros
+     */
+    public void config(
+            String name, Cluster cluster, Map<String, String> environment, User user, Answer answer)
+            throws IOException, CommandFailed {
+        ModuleHome module = modules.required(name);
+        ModuleConfig before = readable(module, environment);
+        script(module, module.current().resolve("bin"), "config", before, answer);
+        ModuleConfig config = checked(module, cluster, environment, answer);
+        user.admit(module, config);
+        ModuleConfig former = modules.readable(name);
+        ActiveTree tree = new ActiveTree(module);
+        Path draft = tree.draft();
+        FileTree.copy(module.current().resolve("conf"), draft.resolve("conf"));
+        FileTree.copy(module.current().resolve("bin"), draft.resolve("bin"));
+        VirtualHosts.write(home, module, config, draft.resolve("bin"));
+        Wrappers.write(module, config, draft.resolve("bin"), answer::error);
+        DurableFile.write(draft.resolve("conf/safeconf.xml"), ModuleXml.print(config));
+        // The values in userconfig.xml can be passwords.
+        FileTree.copyAccess(module.userconfig(), draft.resolve("conf/safeconf.xml"));
+        FileTree.copyAccess(module.current(), draft);
+        Files.createDirectories(module.userVar());
+        tree.swap();
+        boolean taken = false;
+        try {
+            script(module, module.userBin(), "postconfig", config, answer);
+            user.reconfigure();
+            taken = true;
+        } finally {
+            if (taken) {
+                tree.commit();
+            } else {
+                tree.swapBack();
+            }
+            if (user.equals(User.NOBODY)) {
+                tree.forget();
+            }
+        }
+        if (!user.equals(User.NOBODY)) {
+            ServiceNotices.changed(name, former, config).forEach(answer::line);
+        }
+    }
+
+    /** Checks the configuration that administrators edit and returns it. Changes nothing. */
+    public ModuleConfig confcheck(
+            String name, Cluster cluster, Map<String, String> environment, Answer answer)
+            throws IOException, CommandFailed {
+        ModuleHome module = modules.required(name);
+        ModuleConfig config = checked(module, cluster, environment, answer);
+        script(module, module.current().resolve("bin"), "confcheck", config, answer);
+        return config;
+    }
+
+    /**
+     * The lines {@code active <sha256> <date>} and {@code current <sha256> <date>}, with dates in
+     * seconds since 1970.
+     */
+    public List<String> confinfo(String name) throws IOException, CommandFailed {
+        ModuleHome module = modules.required(name);
+        List<String> lines = new ArrayList<>();
+        if (modules.isConfigured(name)) {
+            ConfigSignature active = ConfigSignature.of(module.active());
+            lines.add("active %s %d".formatted(active.hex(), configuredAt(module)));
+        }
+        ConfigSignature current = ConfigSignature.of(module.current());
+        lines.add("current %s %d".formatted(current.hex(), current.date()));
+        return lines;
+    }
+
+    /** When the module was last configured, in seconds since 1970. */
+    public static long configuredAt(ModuleHome module) throws IOException {
+        return Files.getLastModifiedTime(module.safeconf()).toMillis() / 1000;
+    }
+
+    /** Removes the active configuration. The logs stay, and what the user wrote. */
+    public void deconfig(String name, Answer answer) throws IOException, CommandFailed {
+        ModuleHome module = modules.required(name);
+        ModuleConfig config = modules.readable(name);
+        int code =
+                CommandScript.run(module, module.userBin(), "deconfig", config, List.of(), answer);
+        if (code != 0) {
+            answer.error("the script deconfig ended with " + code);
+        }
+        FileTree.delete(module.active());
+        new ActiveTree(module).forget();
+        ServiceNotices.leftDisabled(Systemctl.SYSTEM, config).forEach(answer::line);
+    }
+
+    /**
+     * Deletes what former configurations left for programs that were still running. Call it when
+     * the module starts.
+     */
+    public static void forgetFormer(ModuleHome module) throws IOException {
+        new ActiveTree(module).forget();
+    }
+
+    /** Undoes what was interrupted when safeadmin died. */
+    public void recover() throws IOException {
+        for (String name : modules.installed().keySet()) {
+            new ActiveTree(home.module(name)).recover();
+        }
+    }
+
+    private ModuleConfig checked(
+            ModuleHome module, Cluster cluster, Map<String, String> environment, Answer answer)
+            throws IOException, CommandFailed {
+        CheckedConfiguration candidate =
+                CheckedConfiguration.read(home, modules, module, cluster, environment);
+        for (Finding finding : candidate.findings()) {
+            answer.error(finding.isError() ? errorLines(finding) : finding.text());
+        }
+        ModuleConfig config = candidate.usable();
+        if (config == null) {
+            throw new CommandFailed("the configuration of " + module.name() + " is not valid");
+        }
+        return config;
+    }
+
+    /** The short line that scripts of users may look for, then where and how to correct it. */
+    private static String errorLines(Finding finding) {
+        return finding.errorText() + "\n" + finding.text().indent(4).stripTrailing();
+    }
+
+    /** What can be read of the configuration that administrators edit; null when nothing can. */
+    public static @Nullable ModuleConfig readable(
+            ModuleHome module, Map<String, String> environment) throws IOException {
+        Path file = module.userconfig();
+        String text =
+                Files.exists(file)
+                        ? XmlBytes.decode(file.toString(), Files.readAllBytes(file)).value()
+                        : null;
+        return text == null ? null : ModuleReader.read(file.toString(), text, environment).value();
+    }
+
+    private static void script(
+            ModuleHome module,
+            Path directory,
+            String name,
+            @Nullable ModuleConfig config,
+            Answer answer)
+            throws IOException, CommandFailed {
+        int code = CommandScript.run(module, directory, name, config, List.of(), answer);
+        if (code != 0) {
+            throw new CommandFailed("the script %s ended with %d".formatted(name, code));
+        }
+    }
+}

@@ -1,0 +1,245 @@
+package safekit.node.admin.install;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.service.Mode;
+import safekit.node.disk.DurableFile;
+import safekit.node.disk.FileTree;
+import safekit.node.home.Home;
+import safekit.node.home.ModuleHome;
+import safekit.node.local.CommandFailed;
+
+/**
+ * The configuration of a module that another node has sent. It takes the place of the one that
+ * administrators edit here, which is kept until all nodes have applied the new one.
+ */
+public final class Delivery {
+    /** The largest package in bytes. */
+    public static final int LARGEST = 64 << 20;
+
+    private static final String KEY = "conf/modulekey.dat";
+    private static final String FORMER = ".former";
+
+    private final Modules modules;
+    private final ModuleHome module;
+    private final Path former;
+
+    public Delivery(Modules modules, ModuleHome module) {
+        this.modules = modules;
+        this.module = module;
+        former = module.current().resolveSibling("." + module.name() + FORMER);
+    }
+
+    /**
+     * What one node sends to the others.
+     *
+     * @param archive a {@code .safe} file, without the key
+     * @param key the text of the key file; empty when the module has no key of its own
+     * @param mirror whether it is a mirror, which has two nodes
+     */
+    public record Content(int id, Path archive, String key, boolean mirror) {
+        /** Packs the configuration that administrators edit. The caller deletes the archive. */
+        public static Content of(Home home, Modules modules, ModuleHome module)
+                throws IOException, CommandFailed {
+            ModuleConfig edited = Configuration.readable(module, System.getenv());
+            Path sent = FileTree.createPrivateDirectory(home.var().resolve("deliveries"));
+            Path file = Files.createTempFile(sent, module.name(), ".sent");
+            boolean packed = false;
+            try {
+                ModuleArchive.pack(module.current(), file);
+                if (Files.size(file) > LARGEST) {
+                    throw new CommandFailed(
+                            "%s is larger than %d MiB when packed: keep data and programs elsewhere"
+                                    .formatted(module.current(), LARGEST >> 20));
+                }
+                Path key = module.current().resolve(KEY);
+                var content =
+                        new Content(
+                                modules.id(module),
+                                file,
+                                Files.exists(key)
+                                        ? Base64.getEncoder()
+                                                .encodeToString(Files.readAllBytes(key))
+                                        : "",
+                                edited != null && edited.mode() == Mode.MIRROR);
+                packed = true;
+                return content;
+            } finally {
+                if (!packed) {
+                    Files.deleteIfExists(file);
+                }
+            }
+        }
+    }
+
+    /**
+     * Puts the package in place of the configuration that administrators edit.
+     *
+     * @param id of the module, if it is not installed here. While another module has this id it
+     *     gets a free one, and the two change when it is applied
+     * @return warnings for the administrator
+     */
+    public List<String> put(Path archive, @Nullable String key, int id)
+            throws IOException, CommandFailed {
+        Path draft = module.current().resolveSibling("." + module.name() + ".new");
+        FileTree.delete(draft);
+        List<String> warnings;
+        try {
+            warnings = ModuleArchive.unpack(archive, draft);
+            if (key != null) {
+                DurableFile.writePrivately(draft.resolve(KEY), Base64.getDecoder().decode(key));
+            }
+            for (Path file : FileTree.files(draft)) {
+                FileTree.sync(file); // They replace files that will be deleted.
+            }
+            Files.createDirectories(FileTree.parent(module.current()));
+            if (Files.exists(module.current())) {
+                Files.move(module.current(), former, StandardCopyOption.ATOMIC_MOVE);
+            }
+            Files.move(draft, module.current(), StandardCopyOption.ATOMIC_MOVE);
+            DurableFile.syncDirectory(FileTree.parent(module.current()));
+        } finally {
+            FileTree.delete(draft);
+        }
+        if (!modules.isInstalled(module.name())) {
+            Files.createDirectories(module.userVar());
+            Collection<Integer> used = modules.installed().values();
+            int free = id;
+            while (used.contains(free)) {
+                free++;
+            }
+            modules.writeId(module, free);
+        }
+        return warnings;
+    }
+
+    /**
+     * Makes sure that the former files are those of the active configuration, because an undo
+     * applies them. They are not when somebody had edited here what has now come.
+     */
+    public void prepareWayBack() throws IOException {
+        String active = active();
+        if (active.isEmpty() || !Files.exists(former) || signature(former).equals(active)) {
+            return;
+        }
+        Path draft = module.current().resolveSibling("." + module.name() + ".new");
+        FileTree.delete(draft);
+        try {
+            FileTree.createPrivateDirectory(draft);
+            FileTree.copy(former, draft);
+            FileTree.delete(draft.resolve("bin"));
+            FileTree.delete(draft.resolve("conf"));
+            FileTree.copy(ConfigSignature.files(module.active()), module.active(), draft);
+            FileTree.exchange(draft, former);
+            DurableFile.syncDirectory(FileTree.parent(former));
+        } finally {
+            FileTree.delete(draft);
+        }
+    }
+
+    /**
+     * Puts the former configuration back.
+     *
+     * @param fresh whether the module is new on this node: then it is removed
+     */
+    public void putBack(boolean fresh) throws IOException {
+        if (Files.exists(former)) {
+            FileTree.delete(module.current());
+            Files.move(former, module.current(), StandardCopyOption.ATOMIC_MOVE);
+        } else if (fresh) {
+            FileTree.delete(module.current());
+            FileTree.deleteAround(module.quarantine()); // An earlier module may have left it.
+        }
+        DurableFile.syncDirectory(FileTree.parent(module.current()));
+    }
+
+    /** Forgets the former configuration. */
+    public void keep() throws IOException {
+        FileTree.delete(former);
+    }
+
+    /**
+     * Ends a delivery of which nobody speaks any more: when the new configuration was applied it
+     * stays, else the former one comes back.
+     */
+    public void settle() throws IOException {
+        if (!Files.exists(former)) {
+            return;
+        }
+        boolean applied =
+                modules.isConfigured(module.name())
+                        && Files.exists(module.current())
+                        && !signature(module.active()).equals(signature(former));
+        if (applied) {
+            keep();
+        } else {
+            putBack(false);
+        }
+    }
+
+    /** Settles what was not finished when safeadmin died, and has no number to ask others for. */
+    public static void settleAll(Home home, Modules modules, Editions editions) throws IOException {
+        Path directory = home.safe().resolve("modules");
+        if (!Files.isDirectory(directory)) {
+            return;
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            for (Path file : files.toList()) {
+                String name = file.getFileName().toString();
+                if (name.startsWith(".") && name.endsWith(FORMER)) {
+                    String module = name.substring(1, name.length() - FORMER.length());
+                    if (!editions.isDoubtful(module)) {
+                        new Delivery(modules, home.module(module)).settle();
+                        editions.drop(module);
+                    }
+                }
+            }
+        }
+    }
+
+    /** Whether the files that administrators edit differ from the active configuration. */
+    public boolean isEdited() throws IOException {
+        return Files.exists(module.current()) && !signature(module.current()).equals(active());
+    }
+
+    /** The signature of the active configuration; empty when there is none. */
+    public String active() throws IOException {
+        return modules.isConfigured(module.name()) ? signature(module.active()) : "";
+    }
+
+    /**
+     * Refuses to replace files that somebody has edited here and not applied.
+     *
+     * @param archive the package that comes
+     */
+    public void refuseEdited(Path archive) throws IOException, CommandFailed {
+        if (!modules.isConfigured(module.name()) || !Files.exists(module.current())) {
+            return;
+        }
+        String edited = signature(module.current());
+        Path draft = module.current().resolveSibling("." + module.name() + ".new");
+        FileTree.delete(draft);
+        try {
+            ModuleArchive.unpack(archive, draft);
+            if (!edited.equals(active()) && !edited.equals(signature(draft))) {
+                throw new CommandFailed(
+                        "%s was edited here and not applied: apply it from here, or copy %s over it"
+                                .formatted(module.current(), module.active()));
+            }
+        } finally {
+            FileTree.delete(draft);
+        }
+    }
+
+    private static String signature(Path directory) throws IOException {
+        return ConfigSignature.of(directory).hex();
+    }
+}

@@ -1,0 +1,324 @@
+package safekit.node.admin.install;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import safekit.core.delivery.Held;
+import safekit.node.disk.DurableFile;
+import safekit.node.home.Home;
+import safekit.node.home.ModuleHome;
+
+/**
+ * Keeps for each module the last configuration that was given to several nodes, for those that were
+ * off. While one is being given out, an offer stands beside it (docs/protocol/files.md).
+ */
+public final class Editions {
+    private static final System.Logger LOG = System.getLogger(Editions.class.getName());
+    private static final String EDITION = "edition";
+    private static final String OFFER = "offer";
+    private static final String KEY = "conf/modulekey.dat";
+
+    private final Home home;
+    private final Modules modules;
+
+    public Editions(Home home, Modules modules) {
+        this.home = home;
+        this.modules = modules;
+    }
+
+    /**
+     * A configuration of which this node does not know yet whether all nodes get it.
+     *
+     * @param number of the edition; 0 from a node of an older version, which does not number them
+     * @param giver the node that gives it; empty when it is this one
+     * @param nodes that get it
+     * @param fresh whether the module is new on this node
+     * @param before the signature of the configuration that was active before; empty without one
+     */
+    public record Offer(
+            long number, String giver, List<String> nodes, boolean fresh, String before) {}
+
+    /**
+     * An edition as it is sent to a node that missed it.
+     *
+     * @param nodes for which it is
+     * @param variables with which it was applied
+     */
+    public record Stored(
+            long number, List<String> nodes, UsedVariables variables, Delivery.Content content) {}
+
+    private Path directory(String module) {
+        return home.var().resolve("editions").resolve(module);
+    }
+
+    private Map<String, String> read(String module, String file) throws IOException {
+        var values = new HashMap<String, String>();
+        Path path = directory(module).resolve(file);
+        if (Files.exists(path)) {
+            for (String line : Files.readAllLines(path)) {
+                int sign = line.indexOf('=');
+                values.put(line.substring(0, Math.max(0, sign)), line.substring(sign + 1));
+            }
+        }
+        return values;
+    }
+
+    private void write(String module, String file, Map<String, String> values) throws IOException {
+        var text = new StringBuilder();
+        new TreeMap<>(values).forEach((name, value) -> text.append(name + "=" + value + "\n"));
+        // Scripts may hold passwords.
+        Files.createDirectories(
+                directory(module),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        DurableFile.write(directory(module).resolve(file), text.toString());
+    }
+
+    private static long number(Map<String, String> values) throws IOException {
+        String number = values.getOrDefault("number", "0");
+        if (!number.matches("[0-9]{1,18}")) {
+            throw new IOException("the number of an edition is '%s'".formatted(number));
+        }
+        return Long.parseLong(number);
+    }
+
+    private static List<String> nodes(Map<String, String> values) {
+        String nodes = values.getOrDefault("nodes", "");
+        return nodes.isEmpty() ? List.of() : List.of(nodes.split(",", -1));
+    }
+
+    /** What this node holds of the module's editions. */
+    public Held held(String module) throws IOException {
+        long edition = number(read(module, EDITION));
+        Offer offer = offer(module);
+        return offer == null || offer.number() == 0
+                ? Held.settled(edition)
+                : new Held(edition, offer.number(), isApplied(module, offer), offer.giver());
+    }
+
+    /** Whether the offered configuration is the active one. */
+    public boolean isApplied(String module, Offer offer) throws IOException {
+        String active = new Delivery(modules, home.module(module)).active();
+        return !active.isEmpty() && !active.equals(offer.before());
+    }
+
+    /** Whether only other nodes know what became of an offer. */
+    boolean isDoubtful(String module) throws IOException {
+        Offer offer = offer(module);
+        return offer != null && offer.number() != 0;
+    }
+
+    /** The offer whose end this node does not know; null when there is none. */
+    public @Nullable Offer offer(String module) throws IOException {
+        Map<String, String> values = read(module, OFFER);
+        return values.isEmpty()
+                ? null
+                : new Offer(
+                        number(values),
+                        values.getOrDefault("giver", ""),
+                        nodes(values),
+                        values.getOrDefault("fresh", "").equals("on"),
+                        values.getOrDefault("before", ""));
+    }
+
+    /** Notes an offer, before its files replace others. */
+    public void begin(String module, Offer offer) throws IOException {
+        write(
+                module,
+                OFFER,
+                Map.of(
+                        "number",
+                        Long.toString(offer.number()),
+                        "giver",
+                        offer.giver(),
+                        "nodes",
+                        String.join(",", offer.nodes()),
+                        "fresh",
+                        offer.fresh() ? "on" : "off",
+                        "before",
+                        offer.before()));
+    }
+
+    /**
+     * Keeps the files that administrators edit as the content of the offer.
+     *
+     * @param environment of the command. What this or the active configuration uses of it is kept
+     */
+    public void fill(String module, Map<String, String> environment) throws IOException {
+        Offer offer = offer(module);
+        if (offer == null || offer.number() == 0) {
+            return;
+        }
+        Path current = home.module(module).current();
+        ModuleArchive.pack(current, archive(module, offer.number()));
+        Path key = current.resolve(KEY);
+        if (Files.exists(key)) {
+            DurableFile.writePrivately(key(module, offer.number()), Files.readAllBytes(key));
+        }
+        UsedVariables used = UsedVariables.usedBy(home.module(module), environment);
+        if (!used.values().isEmpty()) {
+            DurableFile.write(variablesFile(module, offer.number()), used.print());
+        }
+    }
+
+    /**
+     * The variables for the configuration before the offer: those of the edition, and where that is
+     * not known, those that came with the offer.
+     */
+    public Map<String, String> formerVariables(String module) throws IOException {
+        var all = new HashMap<>(variables(module, number(read(module, OFFER))).values());
+        all.putAll(variables(module, number(read(module, EDITION))).values());
+        return all;
+    }
+
+    private UsedVariables variables(String module, long number) throws IOException {
+        Path file = variablesFile(module, number);
+        return UsedVariables.parse(Files.exists(file) ? Files.readString(file) : "");
+    }
+
+    private Path variablesFile(String module, long number) {
+        return directory(module).resolve(number + ".env");
+    }
+
+    private Path archive(String module, long number) {
+        return directory(module).resolve(number + ".safe");
+    }
+
+    private Path key(String module, long number) {
+        return directory(module).resolve(number + ".key");
+    }
+
+    /** The modules that have an offer. */
+    public List<String> offered() throws IOException {
+        Path all = home.var().resolve("editions");
+        if (!Files.exists(all)) {
+            return List.of();
+        }
+        try (Stream<Path> modules = Files.list(all)) {
+            return modules.filter(each -> Files.exists(each.resolve(OFFER)))
+                    .map(each -> each.getFileName().toString())
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /** Makes the offered configuration the module's edition, because all nodes have it. */
+    public void keep(String module) throws IOException {
+        Offer offer = offer(module);
+        if (offer != null && offer.number() != 0) {
+            write(
+                    module,
+                    EDITION,
+                    Map.of(
+                            "number",
+                            Long.toString(offer.number()),
+                            "nodes",
+                            String.join(",", offer.nodes()),
+                            "signature",
+                            ConfigSignature.of(home.module(module).current()).hex()));
+        }
+        drop(module);
+    }
+
+    /** Forgets the offer, and the content of all but the edition. */
+    public void drop(String module) throws IOException {
+        Files.deleteIfExists(directory(module).resolve(OFFER));
+        retain(module, Long.toString(number(read(module, EDITION))));
+    }
+
+    /**
+     * Forgets the offer, because the administrator of this node has decided for himself. It is not
+     * applied here again, and no other node gets it from here.
+     */
+    public void overrule(String module) throws IOException {
+        keep(module);
+        retain(module, "-");
+    }
+
+    /**
+     * Called after the administrator of this node has configured the module for himself, or removed
+     * it. If that is another configuration than the edition, no node gets the edition from here,
+     * and this node gets none of those that there are now.
+     *
+     * @param greatest the greatest number that the other nodes tell
+     */
+    public void decidedHere(String module, long greatest) throws IOException {
+        Map<String, String> values = read(module, EDITION);
+        long number = Math.max(number(values), greatest);
+        if (number != 0 && (!isThere(module) || greatest > number(values))) {
+            write(module, EDITION, Map.of("number", Long.toString(number)));
+            retain(module, "-");
+        }
+    }
+
+    private void retain(String module, String number) throws IOException {
+        if (!Files.exists(directory(module))) {
+            return;
+        }
+        try (Stream<Path> files = Files.list(directory(module))) {
+            for (Path file : files.toList()) {
+                String name = file.getFileName().toString();
+                boolean content = name.matches(".*\\.(safe|key|env)");
+                if (content && !name.startsWith(number + ".")) {
+                    Files.delete(file);
+                }
+            }
+        }
+    }
+
+    /**
+     * Whether other nodes can get the module's edition from here. When the administrator of this
+     * node has gone back to another configuration since, nobody else gets it.
+     */
+    private boolean isThere(String module) throws IOException {
+        Map<String, String> values = read(module, EDITION);
+        ModuleHome here = home.module(module);
+        String signature = values.getOrDefault("signature", "");
+        return modules.isInstalled(module)
+                && Files.exists(archive(module, number(values)))
+                && (signature.equals(ConfigSignature.of(here.active()).hex())
+                        || signature.equals(ConfigSignature.of(here.current()).hex()));
+    }
+
+    /** The numbers of the editions that other nodes can get from here, by module. */
+    public Map<String, Long> numbers() throws IOException {
+        var numbers = new TreeMap<String, Long>();
+        for (String module : modules.installed().keySet()) {
+            try {
+                if (isThere(module)) {
+                    numbers.put(module, number(read(module, EDITION)));
+                }
+            } catch (IOException damaged) {
+                LOG.log(System.Logger.Level.ERROR, "{0}: {1}", directory(module), damaged);
+            }
+        }
+        return numbers;
+    }
+
+    /** The edition with its content; null when this node cannot give it. */
+    public @Nullable Stored stored(String module) throws IOException {
+        Map<String, String> values = read(module, EDITION);
+        long number = number(values);
+        ModuleHome here = home.module(module);
+        if (!isThere(module)) {
+            return null;
+        }
+        Path key = key(module, number);
+        String text =
+                Files.exists(key)
+                        ? Base64.getEncoder().encodeToString(Files.readAllBytes(key))
+                        : "";
+        return new Stored(
+                number,
+                nodes(values),
+                variables(module, number),
+                new Delivery.Content(modules.id(here), archive(module, number), text, false));
+    }
+}

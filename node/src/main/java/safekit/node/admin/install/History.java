@@ -1,0 +1,184 @@
+package safekit.node.admin.install;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+import org.jspecify.annotations.Nullable;
+import safekit.node.disk.DurableFile;
+import safekit.node.disk.FileTree;
+import safekit.node.home.Home;
+import safekit.node.home.ModuleHome;
+import safekit.node.local.Answer;
+import safekit.node.local.CommandFailed;
+
+/**
+ * Keeps the last twenty configurations of each module that were applied, with their authors, as
+ * {@code .safe} files in {@code SAFE/modules/lastconfig}.
+ */
+public final class History {
+    private static final int KEPT = 20;
+    private static final DateTimeFormatter FILE_DATE =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd_HH-mm-ss");
+    private static final String DATE = "\\d{4}-\\d\\d-\\d\\d_\\d\\d-\\d\\d-\\d\\d";
+    private static final String KEYS = "conf/modulekey.dat";
+
+    private final Path directory;
+
+    public History(Home home) {
+        directory = home.safe().resolve("modules").resolve(Modules.LAST_CONFIGURATIONS);
+    }
+
+    /** Keeps the files that are edited, because they were applied. */
+    public void keep(ModuleHome module, String author) throws IOException {
+        LocalDateTime date = LocalDateTime.now(ZoneId.systemDefault());
+        Path file = file(module, date);
+        while (Files.exists(file)) { // Two in one second are two.
+            date = date.plusSeconds(1);
+            file = file(module, date);
+        }
+        ModuleArchive.pack(module.current(), file, author);
+        List<Path> all = files(module);
+        for (Path surplus : all.subList(Math.min(KEPT, all.size()), all.size())) {
+            Files.delete(surplus);
+        }
+    }
+
+    private Path file(ModuleHome module, LocalDateTime date) {
+        return directory.resolve(module.name() + "_" + FILE_DATE.format(date) + ".safe");
+    }
+
+    /** The files of this module, the newest first. */
+    private List<Path> files(ModuleHome module) throws IOException {
+        String mine = Pattern.quote(module.name()) + "_" + DATE + "\\.safe";
+        if (!Files.exists(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.filter(file -> file.getFileName().toString().matches(mine))
+                    .sorted(Comparator.reverseOrder())
+                    .toList();
+        }
+    }
+
+    private static String date(ModuleHome module, Path file) {
+        String name = file.getFileName().toString();
+        return name.substring(module.name().length() + 1, name.length() - ".safe".length());
+    }
+
+    /** A line with date and author for each configuration, the newest first. */
+    public List<String> lines(ModuleHome module) throws IOException {
+        var lines = new ArrayList<String>();
+        for (Path file : files(module)) {
+            try (var zip = new ZipFile(file.toFile())) {
+                String author = Objects.requireNonNullElse(zip.getComment(), "-");
+                lines.add(date(module, file) + " " + author);
+            }
+        }
+        return lines;
+    }
+
+    private Path file(ModuleHome module, String date) throws IOException, CommandFailed {
+        List<Path> all = files(module);
+        return all.stream()
+                .filter(file -> date(module, file).equals(date.strip()))
+                .findFirst()
+                .orElseThrow(
+                        () ->
+                                new CommandFailed(
+                                        all.isEmpty()
+                                                ? "%s was never applied".formatted(module.name())
+                                                : "there is no configuration of %s from '%s': safekit confhistory -m %1$s shows those that there are"
+                                                        .formatted(module.name(), date)));
+    }
+
+    /**
+     * Puts an earlier configuration in place of the one that is edited. The key stays, and nothing
+     * is applied. What was edited and not applied is kept beside the others first.
+     */
+    public void restore(ModuleHome module, String date, String author)
+            throws IOException, CommandFailed {
+        Path file = file(module, date);
+        Path draft = module.current().resolveSibling("." + module.name() + ".new");
+        FileTree.delete(draft);
+        try {
+            ModuleArchive.unpack(file, draft);
+            Path key = module.current().resolve(KEYS);
+            if (Files.exists(key)) {
+                Files.copy(key, draft.resolve(KEYS), StandardCopyOption.COPY_ATTRIBUTES);
+            }
+            for (Path each : FileTree.files(draft)) {
+                FileTree.sync(each);
+            }
+            String edited = ConfigSignature.of(module.current()).hex();
+            if (!edited.equals(ConfigSignature.of(module.active()).hex())) {
+                keep(module, author + " (not applied)");
+            }
+            FileTree.exchange(draft, module.current());
+            DurableFile.syncDirectory(FileTree.parent(draft));
+        } finally {
+            FileTree.delete(draft);
+        }
+    }
+
+    /**
+     * Shows what has changed up to the files that are edited.
+     *
+     * @param date of the earlier configuration; null for the active one
+     * @return whether anything has changed
+     */
+    public boolean difference(ModuleHome module, @Nullable String date, Answer answer)
+            throws IOException, CommandFailed {
+        Path work = Files.createTempDirectory(module.home().var(), "diff");
+        try {
+            String former = date == null ? "active" : date.strip();
+            if (date == null) {
+                written(module.active(), work.resolve(former));
+            } else {
+                ModuleArchive.unpack(file(module, date), work.resolve(former));
+            }
+            written(module.current(), work.resolve("edited"));
+            Process diff =
+                    new ProcessBuilder("diff", "-ruN", former, "edited")
+                            .directory(work.toFile())
+                            .redirectErrorStream(true)
+                            .start();
+            diff.getOutputStream().close();
+            String text = new String(diff.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            answer.bytes(1, text.getBytes(StandardCharsets.UTF_8));
+            int code = diff.waitFor();
+            if (code > 1) {
+                throw new CommandFailed("diff ended with " + code);
+            }
+            return code == 1;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        } finally {
+            FileTree.delete(work);
+        }
+    }
+
+    /** Copies what a person has written: no keys, and nothing that {@code config} makes. */
+    private static void written(Path from, Path to) throws IOException {
+        Files.createDirectories(to);
+        for (Path file : ConfigSignature.files(from)) {
+            Path target = to.resolve(from.relativize(file));
+            if (!target.getFileName().toString().startsWith("modulekey.")) {
+                Files.createDirectories(FileTree.parent(target));
+                Files.copy(file, target);
+            }
+        }
+    }
+}

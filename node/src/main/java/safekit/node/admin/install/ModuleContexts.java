@@ -1,0 +1,42 @@
+package safekit.node.admin.install;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import safekit.core.config.cluster.ClusterConfig;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.ModuleContext;
+import safekit.core.config.module.OtherModule;
+import safekit.node.home.Home;
+import safekit.node.home.ModuleHome;
+
+/** Collects what a module's configuration is checked against: cluster, other modules, paths. */
+public final class ModuleContexts {
+    private ModuleContexts() {}
+
+    /** The context of this module in a cluster where this node has the name {@code ownNode}. */
+    public static ModuleContext of(
+            Home home, Modules modules, ModuleHome module, ClusterConfig cluster, String ownNode)
+            throws IOException {
+        return new ModuleContext(
+                cluster,
+                ownNode,
+                modules.id(module),
+                module.name(),
+                others(modules, module.name()),
+                home.safe().toRealPath().toString(),
+                home.var().toRealPath().toString());
+    }
+
+    /** What the configured modules use, except the one with this name. */
+    public static List<OtherModule> others(Modules modules, String name) throws IOException {
+        List<OtherModule> others = new ArrayList<>();
+        for (String other : modules.configured()) {
+            ModuleConfig config = modules.readable(other);
+            if (!other.equals(name) && config != null) {
+                others.add(OtherModule.of(other, config));
+            }
+        }
+        return others;
+    }
+}

@@ -1,0 +1,161 @@
+package safekit.node.admin.install;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import safekit.core.config.Spelling;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.ModuleReader;
+import safekit.node.disk.DurableFile;
+import safekit.node.home.Home;
+import safekit.node.home.ModuleHome;
+import safekit.node.local.CommandFailed;
+import safekit.node.setup.ActiveConfig;
+
+/**
+ * Knows which modules are installed on this node. A module is installed when {@code
+ * SAFE/modules/AM} exists; its id is in {@code SAFEUSERVAR/id}. Each call reads the disk.
+ */
+public final class Modules {
+    /** A directory in SAFE/modules that is no module. */
+    static final String LAST_CONFIGURATIONS = "lastconfig";
+
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
+
+    private static final System.Logger LOG = System.getLogger(Modules.class.getName());
+
+    private final Home home;
+
+    public Modules(Home home) {
+        this.home = home;
+    }
+
+    /** The names and ids of the installed modules, sorted by name. */
+    public Map<String, Integer> installed() throws IOException {
+        Map<String, Integer> ids = new TreeMap<>();
+        Path all = home.safe().resolve("modules");
+        if (!Files.isDirectory(all)) {
+            return ids;
+        }
+        try (Stream<Path> directories = Files.list(all)) {
+            for (Path directory : directories.toList()) {
+                String name = directory.getFileName().toString();
+                if (isName(name) && Files.exists(idFile(home.module(name)))) {
+                    ids.put(name, id(home.module(name)));
+                }
+            }
+        }
+        return ids;
+    }
+
+    /** The names of the modules that have an active configuration, sorted. */
+    public List<String> configured() throws IOException {
+        List<String> names = new ArrayList<>();
+        for (String name : installed().keySet()) {
+            if (isConfigured(name)) {
+                names.add(name);
+            }
+        }
+        return names;
+    }
+
+    public boolean isConfigured(String name) {
+        return Files.exists(home.module(name).safeconf());
+    }
+
+    /** The files of an installed module. Fails when no module has this name. */
+    public ModuleHome required(String name) throws IOException, CommandFailed {
+        ModuleHome module = home.module(valid(name));
+        if (!Files.isDirectory(module.current()) || !Files.exists(idFile(module))) {
+            throw new CommandFailed(
+                    "the module %1$s is not installed%2$s".formatted(name, hint(name)));
+        }
+        return module;
+    }
+
+    private String hint(String name) throws IOException {
+        Collection<String> known = installed().keySet();
+        String near = Spelling.hint(name, known);
+        if (!near.isEmpty()) {
+            return "; " + near;
+        }
+        return known.isEmpty()
+                ? ": run safekit module install -m " + name
+                : "; installed: " + String.join(", ", known);
+    }
+
+    /** The files of a configured module. Fails when it has no active configuration. */
+    public ModuleHome requiredActive(String name) throws IOException, CommandFailed {
+        ModuleHome module = required(name);
+        if (!isConfigured(name)) {
+            throw new CommandFailed(
+                    "the module %1$s is not configured: run safekit config -m %1$s"
+                            .formatted(name));
+        }
+        return module;
+    }
+
+    public int id(ModuleHome module) throws IOException {
+        String text = Files.readString(idFile(module)).trim();
+        if (!text.matches("[0-9]{1,5}")) {
+            throw new IOException(idFile(module) + " holds '" + text + "', expected a number");
+        }
+        return Integer.parseInt(text);
+    }
+
+    /** The active configuration; null when there is none. Fails when it cannot be used. */
+    public @Nullable ModuleConfig active(String name) throws IOException {
+        return isConfigured(name) ? ActiveConfig.read(home.module(name)) : null;
+    }
+
+    /**
+     * What can be read of the active configuration; null when nothing can. It may not be usable as
+     * a whole, for example when a newer version has written it. This is for work that must go on
+     * all the same: protecting data, cleaning up, other modules.
+     */
+    public @Nullable ModuleConfig readable(String name) {
+        try {
+            Path file = home.module(name).safeconf();
+            return isConfigured(name)
+                    ? ModuleReader.readActive(file.toString(), Files.readString(file)).value()
+                    : null;
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.ERROR, "the module {0}: {1}", name, e.getMessage());
+            return null;
+        }
+    }
+
+    public boolean isInstalled(String name) {
+        return Files.exists(idFile(home.module(name)));
+    }
+
+    void writeId(ModuleHome module, int id) throws IOException {
+        DurableFile.write(idFile(module), id + "\n");
+    }
+
+    /** This name, if a module can have it. */
+    public static String valid(String name) throws CommandFailed {
+        if (!isName(name)) {
+            throw new CommandFailed(
+                    "'%s' is not a module name, expected: letters, digits and . - _"
+                            .formatted(name));
+        }
+        return name;
+    }
+
+    private static boolean isName(String name) {
+        return NAME.matcher(name).matches() && !name.equals(LAST_CONFIGURATIONS);
+    }
+
+    private static Path idFile(ModuleHome module) {
+        return module.userVar().resolve("id");
+    }
+}

@@ -1,0 +1,78 @@
+package safekit.node.admin.install;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import safekit.core.config.Finding;
+import safekit.core.config.Parsed;
+import safekit.core.config.module.FilledTemplate;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.ModuleReader;
+import safekit.core.config.module.OtherModule;
+import safekit.node.home.Home;
+import safekit.node.local.CommandFailed;
+
+/**
+ * Finds out, before a module exists, whether {@code config} would refuse to replicate a directory.
+ */
+public final class NewDirectory {
+    private static final String SMALLEST_MIRROR =
+            """
+            <safe>
+              <macro name="DIRECTORY" value=""/>
+              <service mode="mirror">
+                <heart><heartbeat name="default"/></heart>
+                <rfs><replicated dir="%DIRECTORY%"/></rfs>
+              </service>
+            </safe>
+            """;
+
+    private NewDirectory() {}
+
+    /** Fails with the reason when the directory cannot be replicated. It need not exist yet. */
+    public static void check(Home home, Modules modules, Path directory)
+            throws IOException, CommandFailed {
+        refuseOverlap(directory, home.safe().toRealPath(), "SafeKit's own directory");
+        refuseOverlap(directory, home.var().toRealPath(), "SafeKit's own directory");
+        for (OtherModule other : ModuleContexts.others(modules, "")) {
+            for (String taken : other.directories()) {
+                refuseOverlap(
+                        directory,
+                        Path.of(taken),
+                        "the module %s's directory".formatted(other.name()));
+            }
+        }
+        boolean exists = Files.isDirectory(directory);
+        if (exists && !directory.toRealPath().equals(directory)) {
+            throw new CommandFailed(
+                    "%s is not a real path: give %s instead"
+                            .formatted(directory, directory.toRealPath()));
+        }
+        String xml = FilledTemplate.with(SMALLEST_MIRROR, "DIRECTORY", directory.toString());
+        Parsed<ModuleConfig> parsed = ModuleReader.read("", xml, Map.of());
+        refuseErrors(parsed.findings());
+        if (exists) {
+            refuseErrors(Requirements.directories("", parsed.usable()));
+        }
+    }
+
+    private static void refuseOverlap(Path directory, Path taken, String owner)
+            throws CommandFailed {
+        if (taken.startsWith(directory) || directory.startsWith(taken)) {
+            throw new CommandFailed(
+                    "%s overlaps with %s %s: give the directory of the application's data"
+                            .formatted(directory, owner, taken));
+        }
+    }
+
+    private static void refuseErrors(List<Finding> findings) throws CommandFailed {
+        for (Finding finding : findings) {
+            if (finding.isError()) {
+                String fix = finding.howToCorrect();
+                throw new CommandFailed(finding.what() + (fix.isEmpty() ? "" : ": " + fix));
+            }
+        }
+    }
+}

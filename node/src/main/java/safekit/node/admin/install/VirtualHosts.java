@@ -1,0 +1,80 @@
+package safekit.node.admin.install;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.application.VirtualHost;
+import safekit.node.disk.FileTree;
+import safekit.node.home.Home;
+import safekit.node.home.ModuleHome;
+import safekit.node.local.CommandFailed;
+
+/**
+ * Writes the files that scripts source so that an application sees the virtual host name of {@code
+ * <vhost>} (docs/manual/addresses.md).
+ */
+final class VirtualHosts {
+    private static final String LIBRARY = "libsafekit-vhost.so";
+
+    private VirtualHosts() {}
+
+    /**
+     * Writes the files. Those with a relative path go into {@code scripts}, the directory of the
+     * configuration to come.
+     */
+    static void write(Home home, ModuleHome module, ModuleConfig config, Path scripts)
+            throws IOException, CommandFailed {
+        VirtualHost virtual = config.vhost();
+        if (virtual == null) {
+            return;
+        }
+        Path library = home.safe().resolve("private/lib").resolve(LIBRARY);
+        if (!Files.exists(library)) {
+            throw new CommandFailed(
+                    library
+                            + " is missing, which <vhost> needs: this SafeKit was built without a C"
+                            + " compiler");
+        }
+        Path own = ownCopy(library, module.userVar());
+        if (Files.isExecutable(library) && !Files.isExecutable(own)) { // SAFEVAR is noexec.
+            Files.delete(own);
+            own = ownCopy(library, home.safe().resolve("private/vhost"));
+        }
+        for (VirtualHost.Name name : virtual.names()) {
+            Path shown = module.virtualHostShown(name.when().word());
+            String text =
+                    """
+                    %sscripts source it before they start and stop the application.
+                    export SAFEKIT_VHOST_NAME=%s SAFEKIT_VHOST_WHILE=%s
+                    export LD_PRELOAD=%s
+                    """
+                            .formatted(
+                                    ConfigSignature.WRITTEN,
+                                    quoted(name.name()),
+                                    quoted("" + shown),
+                                    quoted("" + own));
+            Files.writeString(scripts.resolve(name.envFile()), text);
+            FileTree.sync(scripts.resolve(name.envFile()));
+        }
+    }
+
+    /**
+     * Copies the library into this directory. The application has the library in use, and would
+     * crash when somebody copies another version of the product over the installed one.
+     */
+    private static Path ownCopy(Path library, Path directory) throws IOException {
+        Path own = directory.resolve(LIBRARY);
+        Path draft = own.resolveSibling(LIBRARY + ".new");
+        Files.createDirectories(directory);
+        Files.copy(library, draft, StandardCopyOption.REPLACE_EXISTING);
+        FileTree.sync(draft);
+        Files.move(draft, own, StandardCopyOption.ATOMIC_MOVE);
+        return own;
+    }
+
+    private static String quoted(String text) {
+        return "'" + text.replace("'", "'\\''") + "'";
+    }
+}

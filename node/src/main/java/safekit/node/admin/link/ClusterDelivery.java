@@ -1,0 +1,319 @@
+package safekit.node.admin.link;
+
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import safekit.core.config.cluster.ClusterChange;
+import safekit.core.local.LocalMessage.Output;
+import safekit.core.local.LocalMessage.Request;
+import safekit.node.admin.command.ClusterVerbs;
+import safekit.node.cluster.ClusterCommands;
+import safekit.node.local.Answer;
+import safekit.node.local.CommandFailed;
+
+/**
+ * Applies the cluster.xml that this node's administrator has edited on several nodes. First every
+ * node checks it. When one refuses it or does not answer, no node applies it. Running modules
+ * change to it together, when all their nodes have it. A node that is no longer in it leaves first,
+ * and stops its modules: they would go on alone, at the same addresses as those of the others.
+ */
+final class ClusterDelivery {
+    private static final String TAKE = "cluster take";
+    private static final String MAY_LEAVE = "cluster mayleave";
+    private static final String LEAVE = "cluster deconfig";
+    private static final String RELEASE = "release=on";
+
+    private final Request command;
+    private final Answer answer;
+    private final Progress progress;
+    private final String delivery;
+
+    /**
+     * Whether a node has said that it got a cluster.xml meanwhile that is neither the old nor the
+     * new one.
+     */
+    private boolean superseded;
+
+    /** What the nodes have printed. They warn when they check and again when they apply. */
+    private final Set<String> shown = new HashSet<>();
+
+    /** Is told how far the nodes are, so that an interruption does not leave them different. */
+    interface Progress {
+        /**
+         * Called when all these nodes have checked the cluster.xml, and the first one is about to
+         * apply it.
+         */
+        void begins(
+                String delivery, String lock, List<String> nodes, ClusterCommands.Content content)
+                throws IOException;
+
+        /** Nothing is left to do for this delivery. */
+        void ended(String delivery) throws IOException;
+
+        /**
+         * Called when the delivery broke off: some nodes may have the cluster.xml and others not.
+         */
+        void interrupted();
+    }
+
+    /**
+     * @param command passes its options on to all nodes
+     */
+    ClusterDelivery(Request command, Answer answer, Progress progress) {
+        this(command, answer, progress, Long.toHexString(new SecureRandom().nextLong()));
+    }
+
+    /** Goes on with an earlier delivery, for which nodes may still be reserved. */
+    ClusterDelivery(Request command, Answer answer, Progress progress, String delivery) {
+        this.progress = progress;
+        this.delivery = delivery;
+        this.command = command;
+        this.answer = answer;
+    }
+
+    /**
+     * Checks and applies the cluster.xml on these nodes.
+     *
+     * @param named the nodes by the names that they have before
+     */
+    int run(List<String> named, NextSessions sessions, ClusterCommands.Content content)
+            throws IOException, CommandFailed {
+        ClusterChange change = sessions.change();
+        var staying = new ArrayList<>(content.config().nodes());
+        staying.removeIf(node -> !named.contains(change.staying().getOrDefault(node, "")));
+        // Whether such a node is off is asked now: nobody listens for it afterwards.
+        var absent = new TreeMap<String, Boolean>();
+        change.leaving().forEach(node -> absent.put(node, sessions.isOff(node)));
+        try (var open = new Sessions();
+                var leaving = new Sessions()) {
+            open.addAll(staying, sessions);
+            for (String node : change.leaving()) {
+                if (named.contains(node) && sessions.opensFormer(node, leaving)) {
+                    absent.remove(node);
+                }
+            }
+            checkLeaving(leaving);
+            check(open, content);
+            leave(leaving, open, content);
+            warnOf(absent);
+            boolean byHand = content.inEffect() || command.arguments().contains("stopmodules=on");
+            apply(
+                    open,
+                    content,
+                    byHand
+                            ? "give this command again"
+                            : "this one goes on by itself; see how far: safekit cluster confinfo");
+        }
+        tellOthers(staying, change, content);
+        return 0;
+    }
+
+    /**
+     * Gives the cluster.xml to those of the nodes that an interruption has left without it. Fails
+     * when that may succeed later; only says so when a node has got another cluster meanwhile.
+     */
+    void finish(List<String> nodes, NextSessions sessions, ClusterCommands.Content content)
+            throws IOException, CommandFailed {
+        try (var open = new Sessions()) {
+            open.addAll(
+                    nodes.stream().filter(sessions.change().staying()::containsKey).toList(),
+                    sessions);
+            try {
+                check(open, content);
+            } catch (CommandFailed refused) {
+                if (!superseded) {
+                    throw refused;
+                }
+                answer.error(
+                        "it is given up, because a node has a third cluster.xml. On the node"
+                                + " with the right cluster.xml run: safekit -H \"*\" -G");
+                return;
+            }
+            applyEach(open, content);
+            answer.line("it is finished on " + String.join(", ", open.all.keySet()));
+        }
+    }
+
+    /**
+     * The sessions with the nodes that get the cluster.xml, in the order in which they apply it.
+     */
+    static final class Sessions implements AutoCloseable {
+        private final Map<String, NodeSession> all = new LinkedHashMap<>();
+
+        void add(String node, NodeSession session) {
+            all.put(node, session);
+        }
+
+        private void addAll(List<String> nodes, NextSessions sessions) throws CommandFailed {
+            // This node is the last: until then it reaches the others.
+            for (String node :
+                    nodes.stream().sorted(Comparator.comparing(sessions::isHere)).toList()) {
+                add(node, sessions.open(node));
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            for (NodeSession session : all.values()) {
+                session.close();
+            }
+        }
+    }
+
+    /**
+     * Has each node check the cluster.xml, and fails when one refuses it. Until it is applied,
+     * nobody else can do the same: the nodes are asked by their names in turn, so that of two
+     * administrators one comes first.
+     */
+    void check(Sessions open, ClusterCommands.Content content) throws CommandFailed {
+        for (Map.Entry<String, NodeSession> each : new TreeMap<>(open.all).entrySet()) {
+            if (!isDone(each, content, "check=on")) {
+                release(open, content);
+                throw new CommandFailed(
+                        "%s does not take this cluster.xml: nothing is changed"
+                                .formatted(each.getKey()));
+            }
+        }
+    }
+
+    private void release(Sessions open, ClusterCommands.Content content) {
+        String text = ClusterJoin.options(command).getOrDefault("text", "-G");
+        open.all
+                .entrySet()
+                .forEach(
+                        node ->
+                                isDone(
+                                        node,
+                                        content,
+                                        RELEASE,
+                                        "text=" + text + ", given up",
+                                        "rollback=on"));
+    }
+
+    /**
+     * Applies the cluster.xml on all nodes, which have checked it.
+     *
+     * @param advice what an administrator does when one of them fails
+     */
+    void apply(Sessions open, ClusterCommands.Content content, String advice)
+            throws IOException, CommandFailed {
+        String lock = ClusterJoin.options(command).getOrDefault("lock", "");
+        progress.begins(delivery, lock, List.copyOf(open.all.keySet()), content);
+        try {
+            applyEach(open, content);
+        } catch (CommandFailed interrupted) {
+            progress.interrupted();
+            throw new CommandFailed(
+                    "%s. When that node is well again, %s"
+                            .formatted(interrupted.sentence(), advice));
+        }
+        progress.ended(delivery);
+    }
+
+    private void applyEach(Sessions open, ClusterCommands.Content content) throws CommandFailed {
+        for (Map.Entry<String, NodeSession> each : open.all.entrySet()) {
+            if (!isDone(each, content)) {
+                release(open, content);
+                throw new CommandFailed(
+                        each.getKey() + " has not applied it, the nodes before it have");
+            }
+        }
+    }
+
+    private void checkLeaving(Sessions leaving) throws CommandFailed {
+        for (Map.Entry<String, NodeSession> each : leaving.all.entrySet()) {
+            if (!isDone(each, MAY_LEAVE)) {
+                throw new CommandFailed(
+                        ("%1$s cannot leave the cluster: nothing is changed. By hand it leaves so: run on"
+                                        + " %1$s safekit shutdown, then safekit cluster deconfig, and"
+                                        + " then this command again")
+                                .formatted(each.getKey()));
+            }
+        }
+    }
+
+    private void leave(Sessions leaving, Sessions staying, ClusterCommands.Content content)
+            throws CommandFailed {
+        for (Map.Entry<String, NodeSession> each : leaving.all.entrySet()) {
+            if (!isDone(each, "shutdown") || !isDone(each, LEAVE)) {
+                release(staying, content);
+                throw new CommandFailed(
+                        "%s has not left the cluster, and the other nodes keep theirs"
+                                .formatted(each.getKey()));
+            }
+            answer.line(each.getKey() + " has left the cluster");
+        }
+    }
+
+    private boolean isDone(
+            Map.Entry<String, NodeSession> node, ClusterCommands.Content content, String... more) {
+        var words = new ArrayList<>(List.of(more));
+        words.add("delivery=" + delivery);
+        words.add("data=" + Base64.getEncoder().encodeToString(content.zip().toArray()));
+        return isDone(node, TAKE, words.toArray(String[]::new));
+    }
+
+    private boolean isDone(Map.Entry<String, NodeSession> node, String verb, String... more) {
+        var words = new ArrayList<>(List.of(verb));
+        words.addAll(command.arguments().subList(1, command.arguments().size()));
+        words.addAll(List.of(more));
+        var request =
+                new Request(command.user(), command.directory(), command.environment(), words);
+        try {
+            int code =
+                    node.getValue().ask(request, NodeSession.named(node.getKey(), this::showOnce));
+            superseded |= code == ClusterVerbs.SUPERSEDED;
+            return code == 0;
+        } catch (IOException e) {
+            answer.error(node.getKey() + ": " + e.getMessage());
+            return false;
+        }
+    }
+
+    private void showOnce(Output output) {
+        if (shown.add(output.text())) {
+            answer.pass(output);
+        }
+    }
+
+    private void tellOthers(
+            List<String> done, ClusterChange change, ClusterCommands.Content content) {
+        for (String node : content.config().nodes()) {
+            if (change.coming().contains(node)) {
+                answer.error(
+                        ("%1$s is new: run there safekit cluster invite, and type here the line that it"
+                                        + " shows, with the name %1$s behind the code")
+                                .formatted(node));
+            } else if (!done.contains(node)) {
+                answer.error(
+                        "%1$s does not have it yet; later: safekit -H %1$s -G".formatted(node));
+            }
+        }
+    }
+
+    /**
+     * Warns of the nodes that leave the cluster without knowing it; the map says whether each is
+     * off.
+     */
+    private void warnOf(Map<String, Boolean> absent) {
+        absent.forEach(
+                (node, isOff) ->
+                        answer.error(
+                                ("%s is no longer in the cluster and does not know it: its modules would"
+                                                + " serve beside the others. %s: safekit shutdown, then"
+                                                + " safekit cluster deconfig")
+                                        .formatted(
+                                                node,
+                                                isOff
+                                                        ? "Start it without its network, and run there"
+                                                        : "It is not off: run there now")));
+    }
+}

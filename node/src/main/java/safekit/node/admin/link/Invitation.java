@@ -1,0 +1,124 @@
+package safekit.node.admin.link;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Set;
+import safekit.core.base.Check;
+import safekit.core.config.module.address.LocalAddress;
+import safekit.core.local.LocalMessage.Request;
+import safekit.core.wire.ClusterKey;
+import safekit.node.cluster.OwnNode;
+import safekit.node.local.Answer;
+
+/**
+ * Lets a node without a cluster come into one. The node shows a code; whoever knows it can give the
+ * node a cluster, once. The code is long enough that nobody can try all of them.
+ */
+final class Invitation implements Answer.Handler {
+    /** On this port a node waits that has no cluster yet. */
+    static final int PORT = 4800;
+
+    /** How long a code is good, unless the administrator says something else. */
+    static final Duration USUAL = Duration.ofMinutes(15);
+
+    /** The command that asks a node without a cluster for its name and addresses. */
+    static final String WHO = "cluster who";
+
+    /** The reply to any command that a node without a cluster does not accept. */
+    static final String NOT_ALLOWED = "this node belongs to no cluster yet and does not do that";
+
+    private static final Set<String> ALLOWED = Set.of("cluster take", "init check");
+
+    /** Letters and digits that nobody takes for each other. */
+    private static final String SIGNS = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
+
+    private static final int LENGTH = 16;
+    private static final int GROUP = 4;
+
+    private final String code;
+    private final Duration valid;
+    private final long begun = System.nanoTime();
+    private final Answer.Handler here;
+
+    /**
+     * @param here runs a command on this node
+     * @param valid how long the code is good
+     */
+    Invitation(Answer.Handler here, Duration valid) {
+        this.here = here;
+        this.valid = valid;
+        var random = new SecureRandom();
+        var text = new StringBuilder();
+        for (int i = 0; i < LENGTH; i++) {
+            text.append(i > 0 && i % GROUP == 0 ? "-" : "");
+            text.append(SIGNS.charAt(random.nextInt(SIGNS.length())));
+        }
+        code = text.toString();
+    }
+
+    /** The code, as people type it. */
+    String code() {
+        return code;
+    }
+
+    /** Shows what to type, with each address of this machine that others may reach. */
+    void show(Answer answer) throws IOException {
+        answer.line(
+                ("Type this within %s on a node of the cluster, or on the other server of a new"
+                                + " one:")
+                        .formatted(
+                                valid.toSecondsPart() == 0
+                                        ? valid.toMinutes() + " minutes"
+                                        : valid.toSeconds() + " seconds"));
+        for (LocalAddress own : OwnNode.localAddresses()) {
+            InetAddress address = InetAddress.getByName(own.address().toString());
+            if (!address.isLoopbackAddress() && !address.isLinkLocalAddress()) {
+                answer.line("    safekit cluster join %s %s".formatted(own.address(), code));
+            }
+        }
+    }
+
+    /** The key that follows from a code. Dashes, blanks and small letters do no harm. */
+    static ClusterKey key(String code) {
+        String signs = code.toUpperCase(Locale.ROOT).replaceAll("[^0-9A-Z]", "");
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            return ClusterKey.of(
+                    digest.digest(
+                            ("safekit invitation " + signs).getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new Check.BrokenInvariant("every JDK has SHA-256: " + e.getMessage());
+        }
+    }
+
+    /** The name of this machine without its domain. */
+    static String shortName() throws IOException {
+        return OwnNode.hostName().split("\\.", 2)[0];
+    }
+
+    @Override
+    public int answer(Request request, Answer answer) throws IOException {
+        String verb = request.arguments().isEmpty() ? "" : request.arguments().getFirst();
+        if (System.nanoTime() - begun > valid.toNanos()) {
+            answer.error("the code has expired: run safekit cluster invite again");
+            return 1;
+        }
+        if (verb.equals(WHO)) {
+            answer.line(shortName());
+            OwnNode.localAddresses()
+                    .forEach(each -> answer.line(each.address() + "/" + each.prefixLength()));
+            return 0;
+        }
+        if (!ALLOWED.contains(verb)) {
+            answer.error(NOT_ALLOWED);
+            return 1;
+        }
+        return here.answer(request, answer);
+    }
+}

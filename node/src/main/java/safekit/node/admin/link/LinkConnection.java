@@ -1,0 +1,277 @@
+package safekit.node.admin.link;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedSelectorException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import jdk.net.ExtendedSocketOptions;
+import org.jspecify.annotations.Nullable;
+import safekit.core.base.Check;
+import safekit.core.bytes.Refusal;
+import safekit.core.bytes.Refused;
+import safekit.core.link.LinkGreeting;
+import safekit.core.link.LinkSeal;
+import safekit.core.local.BadLocalMessage;
+import safekit.core.local.LocalCodec;
+import safekit.core.local.LocalDecoder;
+import safekit.core.local.LocalMessage;
+import safekit.core.local.LocalMessage.Request;
+import safekit.core.wire.ClusterKey;
+import safekit.core.wire.KeyExchange;
+import safekit.core.wire.Sealer;
+import safekit.node.local.MessageChannel;
+
+/**
+ * One end of an encrypted connection between the daemons of two nodes. A peer that takes nothing
+ * for {@link #PATIENCE} counts as gone. While nothing is sent, the kernel asks whether the other
+ * machine is still there, and the connection ends when it is not.
+ */
+final class LinkConnection implements MessageChannel {
+    /** How long the other end may take to greet, and to take what is sent. */
+    static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    private static final Duration FOR_EVER = Duration.ZERO;
+    private static final int LARGEST =
+            LocalCodec.HEADER_BYTES + LocalCodec.LARGEST_BODY + Sealer.TAG;
+
+    /**
+     * The largest message that is read before the caller has shown that it has the key. Callers
+     * send an empty one first; those of earlier releases begin with a request.
+     */
+    private static final int LARGEST_FIRST = 64 << 10;
+
+    /**
+     * The idle time of TCP keepalive. With the two values below, the kernel notices within 14
+     * seconds that a silent machine is gone.
+     */
+    private static final int IDLE_SECONDS = 5;
+
+    private static final int PROBE_SECONDS = 3;
+    private static final int PROBES = 3;
+
+    private final SocketChannel socket;
+    private final Selector readable;
+    private final Selector writable;
+    private final LocalDecoder decoder = new LocalDecoder();
+    private volatile boolean asked;
+    private final LinkSeal outgoing;
+    private final LinkSeal incoming;
+
+    /**
+     * @param limit for the whole handshake, in whatever pieces its bytes arrive
+     */
+    private LinkConnection(SocketChannel socket, ClusterKey key, boolean calls, Duration limit)
+            throws IOException, Refused {
+        var deadline = new Deadline(limit, System.nanoTime());
+        this.socket = socket;
+        socket.configureBlocking(false);
+        socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
+        socket.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+        socket.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, IDLE_SECONDS);
+        socket.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, PROBE_SECONDS);
+        socket.setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, PROBES);
+        readable = Selector.open();
+        writable = Selector.open();
+        socket.register(readable, SelectionKey.OP_READ);
+        socket.register(writable, SelectionKey.OP_WRITE);
+        try {
+            ClusterKey agreed = greet(key, calls, deadline);
+            outgoing = new LinkSeal(agreed, calls);
+            incoming = new LinkSeal(agreed, !calls);
+            if (calls) {
+                writeSealed(ByteBuffer.allocate(0));
+            } else {
+                int length = length(read(Integer.BYTES, deadline), LARGEST_FIRST);
+                decoder.add(incoming.open(read(length, deadline)));
+            }
+        } catch (IOException | Refused | RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    /** A time limit that began at {@code since}, a value of {@link System#nanoTime}. */
+    private record Deadline(Duration limit, long since) {
+        Duration left() throws SocketTimeoutException {
+            Duration left = limit.minusNanos(System.nanoTime() - since);
+            if (left.toMillis() <= 0) {
+                throw timeout(limit);
+            }
+            return left;
+        }
+    }
+
+    /** Connects to the daemon at this address, which must have the same key. */
+    static LinkConnection to(InetSocketAddress address, ClusterKey key, Duration patience)
+            throws IOException, Refused {
+        SocketChannel socket = SocketChannel.open();
+        try {
+            socket.socket().connect(address, Math.toIntExact(patience.toMillis()));
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+        return new LinkConnection(socket, key, true, PATIENCE);
+    }
+
+    /** Answers a caller. Returns when it has shown, within the limit, that it has the same key. */
+    static LinkConnection answer(SocketChannel socket, ClusterKey key, Duration limit)
+            throws IOException, Refused {
+        return new LinkConnection(socket, key, false, limit);
+    }
+
+    /**
+     * Exchanges the greetings and returns the key of this connection. The side that is called
+     * greets in any case: so the caller learns what does not fit.
+     */
+    private ClusterKey greet(ClusterKey key, boolean calls, Deadline deadline)
+            throws IOException, Refused {
+        var exchange = new KeyExchange(keys());
+        byte[] ours = LinkGreeting.ours(key.id(), exchange.open()).bytes();
+        byte[] theirs;
+        if (calls) {
+            write(ByteBuffer.wrap(ours));
+            theirs = read(LinkGreeting.SIZE, deadline);
+        } else {
+            theirs = read(LinkGreeting.SIZE, deadline);
+            write(ByteBuffer.wrap(ours));
+        }
+        LinkGreeting greeting = LinkGreeting.read(theirs);
+        if (greeting.key() != key.id()) {
+            throw new Refused(Refusal.Reason.WRONG_KEY, "it has another key of the cluster");
+        }
+        byte[] shared = exchange.with(greeting.share());
+        return calls ? key.agreed(shared, ours, theirs) : key.agreed(shared, theirs, ours);
+    }
+
+    /** A new pair of keys, for one connection. */
+    private static KeyPair keys() {
+        try {
+            return KeyPairGenerator.getInstance(KeyExchange.CURVE).generateKeyPair();
+        } catch (NoSuchAlgorithmException e) {
+            throw new Check.BrokenInvariant("every JDK has X25519: " + e.getMessage());
+        }
+    }
+
+    /** The address of this machine that the connection uses. */
+    String ownAddress() throws IOException {
+        return ((InetSocketAddress) socket.getLocalAddress()).getAddress().getHostAddress();
+    }
+
+    @Override
+    public synchronized void send(LocalMessage message) throws IOException {
+        asked = message instanceof Request;
+        try {
+            writeSealed(LocalCodec.encode(message));
+        } catch (BadLocalMessage e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private void writeSealed(ByteBuffer plain) throws IOException {
+        byte[] sealed = outgoing.seal(plain);
+        write(
+                ByteBuffer.allocate(Integer.BYTES + sealed.length)
+                        .putInt(sealed.length)
+                        .put(sealed)
+                        .flip());
+    }
+
+    /**
+     * Waits for the next message without a limit, except after a request: the first sign of its
+     * answer must come within {@link #PATIENCE}.
+     */
+    @Override
+    public @Nullable LocalMessage receive() throws IOException {
+        try {
+            LocalMessage message = decoder.next();
+            while (message == null) {
+                int length = length(read(Integer.BYTES, asked ? PATIENCE : FOR_EVER), LARGEST);
+                decoder.add(incoming.open(read(length, PATIENCE)));
+                message = decoder.next();
+            }
+            asked = false;
+            return message;
+        } catch (EOFException end) {
+            return null;
+        } catch (BadLocalMessage | Refused e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private static int length(byte[] prefix, int largest) throws IOException {
+        int length = ByteBuffer.wrap(prefix).getInt();
+        if (length < Sealer.TAG || length > largest) {
+            throw new IOException("a message of %d bytes is refused".formatted(length));
+        }
+        return length;
+    }
+
+    private void write(ByteBuffer bytes) throws IOException {
+        while (bytes.hasRemaining()) {
+            if (socket.write(bytes) == 0 && !await(writable, PATIENCE)) {
+                throw timeout(PATIENCE);
+            }
+        }
+    }
+
+    /** Reads so many bytes. The patience counts for each piece that arrives. */
+    private byte[] read(int length, Duration patience) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(length);
+        while (!fill(bytes)) {
+            if (!await(readable, patience) && !patience.equals(FOR_EVER)) {
+                throw timeout(patience);
+            }
+        }
+        return bytes.array();
+    }
+
+    /** Reads so many bytes, all of which must arrive before the deadline. */
+    private byte[] read(int length, Deadline deadline) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(length);
+        while (!fill(bytes)) {
+            boolean _ = await(readable, deadline.left());
+        }
+        return bytes.array();
+    }
+
+    /** Reads what has arrived, and returns whether the buffer is full. */
+    private boolean fill(ByteBuffer bytes) throws IOException {
+        if (socket.read(bytes) < 0) {
+            throw new EOFException("the other node has closed the connection");
+        }
+        return !bytes.hasRemaining();
+    }
+
+    /** Returns whether the socket became ready in this time. */
+    private static boolean await(Selector selector, Duration time) throws IOException {
+        try {
+            selector.selectedKeys().clear();
+            return selector.select(time.toMillis()) > 0;
+        } catch (ClosedSelectorException closed) {
+            throw new IOException("the connection was closed", closed);
+        }
+    }
+
+    private static SocketTimeoutException timeout(Duration time) {
+        return new SocketTimeoutException(
+                "it has not answered for %d s".formatted(time.toSeconds()));
+    }
+
+    @Override
+    public void close() throws IOException {
+        socket.close();
+        readable.close();
+        writable.close();
+    }
+}

@@ -1,0 +1,73 @@
+package safekit.node.admin.link;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import safekit.core.local.LocalMessage.Request;
+import safekit.node.cluster.ClusterCommands;
+import safekit.node.home.Home;
+import safekit.node.local.Answer;
+import safekit.node.local.CommandFailed;
+
+/** Runs a read-only command on one node of the cluster and returns its output. Thread-safe. */
+public final class NodeQuery {
+    private static final System.Logger LOG = System.getLogger(NodeQuery.class.getName());
+
+    private final Home home;
+    private final ClusterCommands clusters;
+    private final Answer.Handler here;
+
+    /**
+     * @param here runs a command on this node
+     */
+    public NodeQuery(Home home, ClusterCommands clusters, Answer.Handler here) {
+        this.home = home;
+        this.clusters = clusters;
+        this.here = here;
+    }
+
+    /**
+     * Returns the standard output; fails with the error output when the exit code is not 0.
+     *
+     * @param timeout after which the connection to another node is closed
+     */
+    public String ask(String node, Request request, Duration timeout)
+            throws IOException, CommandFailed {
+        var out = new ByteArrayOutputStream();
+        var errors = new ByteArrayOutputStream();
+        try (NodeSession session = open(node)) {
+            CompletableFuture.delayedExecutor(
+                            timeout.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
+                    .execute(() -> close(session));
+            int code =
+                    session.ask(
+                            request,
+                            output ->
+                                    (output.stream() == 1 ? out : errors)
+                                            .writeBytes(output.bytes()));
+            if (code != 0) {
+                String reason = errors.toString(StandardCharsets.UTF_8).strip();
+                throw new CommandFailed(reason.replaceFirst("^Error: ", ""));
+            }
+        }
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
+    private NodeSession open(String node) throws CommandFailed {
+        // This node can be asked even if the cluster has no key.
+        return node.equals(clusters.required().ownNode())
+                ? NodeSession.here(here, "root")
+                : new NodeSession.Opener(home, clusters.required(), here, "root").open(node);
+    }
+
+    private static void close(NodeSession session) {
+        try {
+            session.close();
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "closing a connection failed: {0}", e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package safekit.node.admin.link;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import safekit.core.local.LocalMessage;
+import safekit.core.local.LocalMessage.Output;
+import safekit.core.local.LocalMessage.Request;
+import safekit.node.cluster.Cluster;
+import safekit.node.home.Home;
+import safekit.node.local.Answer;
+import safekit.node.local.CommandFailed;
+import safekit.node.local.MessageChannel;
+
+/**
+ * Runs commands on one node of the cluster, this one or another, so that callers treat both alike.
+ */
+interface NodeSession extends AutoCloseable {
+    /**
+     * Runs the request on the node, passes its output to {@code sink} as it comes, and returns the
+     * exit code.
+     */
+    int ask(Request request, Consumer<Output> sink) throws IOException;
+
+    /** Ends the session. The node learns that nobody waits for an answer any more. */
+    @Override
+    void close() throws IOException;
+
+    /**
+     * Opens a session that runs commands on this node.
+     *
+     * @param handler runs them
+     */
+    static NodeSession here(Answer.Handler handler, String user) {
+        return new Here(handler, user);
+    }
+
+    /** Shows what a node says, with its name in front of each line. */
+    static Consumer<Output> named(String node, Consumer<Output> shown) {
+        String name = node + ": ";
+        return output -> {
+            if (output.bytes().length > 0) {
+                String text = output.text().stripTrailing().replace("\n", "\n" + name);
+                shown.accept(Output.of(output.stream(), name + text + "\n"));
+            }
+        };
+    }
+
+    /** Opens sessions for a user of this node. */
+    final class Opener {
+        private final Cluster cluster;
+        private final OtherNodes others;
+        private final Answer.Handler here;
+        private final String user;
+
+        /**
+         * @param here runs a command on this node
+         */
+        Opener(Home home, Cluster cluster, Answer.Handler here, String user) throws CommandFailed {
+            this.cluster = cluster;
+            this.others = new OtherNodes(home, cluster);
+            this.here = here;
+            this.user = user;
+        }
+
+        /** The name of this node. */
+        String ownNode() {
+            return cluster.ownNode();
+        }
+
+        boolean isHere(String node) {
+            return node.equals(ownNode());
+        }
+
+        /** Whether a node has the same addresses as one that another opener reaches. */
+        boolean meets(String node, Opener other, String itsNode) {
+            return others.addresses(node).equals(other.others.addresses(itsNode));
+        }
+
+        /** The user, as the logs of other nodes name it. */
+        String author() {
+            return user + "@" + cluster.ownNode();
+        }
+
+        /**
+         * Opens a session with the node. Fails with a sentence that names the node when it does not
+         * answer.
+         */
+        NodeSession open(String node) throws CommandFailed {
+            return isHere(node) ? here(here, user) : new There(others.connect(node), this);
+        }
+    }
+
+    /** Runs commands on this node, by calling its handler. */
+    final class Here implements NodeSession {
+        private final Answer.Handler handler;
+        private final String user;
+        private volatile boolean closed;
+
+        private Here(Answer.Handler handler, String user) {
+            this.handler = handler;
+            this.user = user;
+        }
+
+        @Override
+        public int ask(Request request, Consumer<Output> sink) throws IOException {
+            return handler.answer(request, new Answer(new Collected(sink), () -> user));
+        }
+
+        @Override
+        public void close() {
+            closed = true;
+        }
+
+        private final class Collected implements MessageChannel {
+            private final Consumer<Output> sink;
+
+            Collected(Consumer<Output> sink) {
+                this.sink = sink;
+            }
+
+            @Override
+            public void send(LocalMessage message) throws IOException {
+                if (closed) {
+                    throw new IOException("nobody waits for the answer any more");
+                }
+                if (message instanceof Output output) {
+                    sink.accept(output);
+                }
+            }
+
+            @Override
+            public @Nullable LocalMessage receive() {
+                return null;
+            }
+
+            @Override
+            public void close() {}
+        }
+    }
+
+    /** Runs commands on another node, over a connection to its safeadmin. */
+    record There(MessageChannel connection, Opener opener) implements NodeSession {
+        @Override
+        public int ask(Request request, Consumer<Output> sink) throws IOException {
+            var arguments = new ArrayList<>(request.arguments());
+            if (arguments.stream().noneMatch(each -> each.startsWith("user="))) {
+                arguments.add("user=" + opener.author());
+            }
+            return connection.ask(
+                    new Request(opener.user, request.directory(), request.environment(), arguments),
+                    sink);
+        }
+
+        @Override
+        public void close() throws IOException {
+            connection.close();
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package safekit.node.admin.link;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import safekit.core.bytes.Refusal;
+import safekit.core.bytes.Refused;
+import safekit.core.config.cluster.ClusterConfig;
+import safekit.core.config.cluster.Lan;
+import safekit.core.config.cluster.Node;
+import safekit.core.wire.ClusterKey;
+import safekit.node.cluster.Cluster;
+import safekit.node.home.Home;
+import safekit.node.local.CommandFailed;
+import safekit.node.local.MessageChannel;
+
+/** Reaches the daemons of the other nodes of a cluster. Immutable. */
+final class OtherNodes {
+    /** How long the daemon at one address may take to accept a connection. */
+    static final Duration TO_CONNECT = Duration.ofSeconds(4);
+
+    private final Home home;
+    private final ClusterConfig config;
+    private final ClusterKey key;
+    private final @Nullable ClusterKey formerKey;
+
+    /**
+     * Prepares to reach the nodes with the cluster's key. Fails when the cluster has no key: then
+     * nobody could know who gives an order.
+     */
+    OtherNodes(Home home, Cluster cluster) throws CommandFailed {
+        this.home = home;
+        byte[] bytes = cluster.key().bytes();
+        if (bytes == null) {
+            throw new CommandFailed(
+                    "the cluster has no key, so no node takes orders from another one: run safekit"
+                            + " cluster genkey, and what that says");
+        }
+        config = cluster.config();
+        key = ClusterKey.of(bytes);
+        byte[] former = cluster.formerKey().bytes();
+        formerKey = former == null ? null : ClusterKey.of(former);
+    }
+
+    /** Where a node is reached, in the order of the lans. */
+    List<String> addresses(String node) {
+        return config.lans().stream()
+                .map(lan -> lan.node(node))
+                .filter(Objects::nonNull)
+                .map(there -> there.address().key())
+                .toList();
+    }
+
+    /**
+     * Connects to a node on the first lan on which it answers. The lan for commands comes first.
+     * The sentence of a failure names each address and what went wrong there.
+     */
+    MessageChannel connect(String node) throws CommandFailed {
+        var lans = new ArrayList<>(List.of(config.commandLan()));
+        lans.addAll(config.lans());
+        var failures = new ArrayList<String>();
+        for (Lan lan : lans.stream().distinct().toList()) {
+            Node there = lan.node(node);
+            if (there == null) {
+                continue;
+            }
+            String host = there.address().host();
+            try {
+                var address = new InetSocketAddress(InetAddress.getByName(host), config.port());
+                return open(address);
+            } catch (UnknownHostException e) {
+                failures.add(host + " cannot be resolved");
+            } catch (IOException e) {
+                failures.add("%s, TCP port %d: %s".formatted(host, config.port(), e.getMessage()));
+            } catch (Refused e) {
+                throw new CommandFailed(refused(node, e));
+            }
+        }
+        throw new CommandFailed(
+                "%s does not answer (%s). Does safeadmin run there? With a firewall, run there: %s add"
+                        .formatted(
+                                node,
+                                String.join("; ", failures),
+                                home.bin().resolve("firewallcfg")));
+    }
+
+    /**
+     * Connects with the cluster's key, or else with the former one: a node that was off when the
+     * key changed still has that.
+     */
+    private MessageChannel open(InetSocketAddress address) throws IOException, Refused {
+        try {
+            return LinkConnection.to(address, key, TO_CONNECT);
+        } catch (Refused refused) {
+            if (refused.reason() == Refusal.Reason.WRONG_KEY && formerKey != null) {
+                return LinkConnection.to(address, formerKey, TO_CONNECT);
+            }
+            throw refused;
+        }
+    }
+
+    private String refused(String node, Refused why) {
+        return why.reason() == Refusal.Reason.WRONG_KEY
+                ? "%1$s has another key of the cluster: copy %2$s from the node that is right to the other one, then run there: safekit cluster config %2$s"
+                        .formatted(node, home.cluster().resolve("cluster.zip"))
+                : node + ": " + why.refusal().sentence();
+    }
+}

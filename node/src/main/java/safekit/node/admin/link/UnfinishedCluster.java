@@ -1,0 +1,185 @@
+package safekit.node.admin.link;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import safekit.core.local.LocalMessage.Request;
+import safekit.node.cluster.Cluster;
+import safekit.node.cluster.ClusterCommands;
+import safekit.node.disk.DurableFile;
+import safekit.node.home.Home;
+import safekit.node.local.Answer;
+import safekit.node.local.CommandFailed;
+
+/**
+ * Finishes a change of the cluster that this node had begun to apply on several nodes when it was
+ * interrupted. Nodes with different clusters do not hear each other, so nobody else would notice.
+ * Thread-safe.
+ */
+final class UnfinishedCluster implements ClusterDelivery.Progress, AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(UnfinishedCluster.class.getName());
+    private static final String USER = "root";
+    private static final long LONGEST_PAUSE_SECONDS = 30;
+
+    private final Home home;
+    private final ClusterCommands clusters;
+    private final Answer.Handler here;
+    private final Path file;
+    private final Path zip;
+    private final ScheduledExecutorService later =
+            Executors.newSingleThreadScheduledExecutor(
+                    Thread.ofPlatform().name("unfinished cluster").daemon().factory());
+
+    /** Why the last attempt failed; the log tells each reason once. Only {@link #later} uses it. */
+    private String told = "";
+
+    /**
+     * An unfinished change of the cluster, as it is noted on the disk.
+     *
+     * @param before the signature of the cluster that is replaced
+     * @param lock the word behind {@code -G}, or nothing
+     */
+    private record Change(String delivery, String before, String lock, List<String> nodes) {}
+
+    /**
+     * @param here runs a command on this node
+     */
+    UnfinishedCluster(Home home, ClusterCommands clusters, Answer.Handler here) {
+        this.home = home;
+        this.clusters = clusters;
+        this.here = here;
+        file = home.cluster().resolve("unfinished");
+        zip = home.cluster().resolve("unfinished.zip");
+    }
+
+    @Override
+    public synchronized void begins(
+            String delivery, String lock, List<String> nodes, ClusterCommands.Content content)
+            throws IOException {
+        Files.deleteIfExists(file); // It must never stand beside the content of another change.
+        Cluster now = clusters.current();
+        if (now != null && !content.inEffect()) {
+            DurableFile.writePrivately(zip, content.zip().toArray());
+            DurableFile.write(
+                    file,
+                    String.join(
+                            "\n", delivery, now.signature(), lock, String.join(",", nodes), ""));
+        }
+    }
+
+    @Override
+    public synchronized void ended(String delivery) throws IOException {
+        Change change = read();
+        if (change != null && change.delivery().equals(delivery)) {
+            Files.delete(file);
+            Files.deleteIfExists(zip);
+            DurableFile.syncDirectory(home.cluster());
+        }
+    }
+
+    @Override
+    public void interrupted() {
+        try {
+            Change change = read();
+            if (change != null) {
+                tryIn(1, change);
+            }
+        } catch (IOException damaged) {
+            LOG.log(System.Logger.Level.ERROR, "{0}", damaged.getMessage());
+        }
+    }
+
+    private synchronized @Nullable Change read() throws IOException {
+        if (!Files.exists(file)) {
+            return null;
+        }
+        List<String> lines = Files.readAllLines(file);
+        if (lines.size() < 4) {
+            throw new IOException(file + " is damaged: run safekit -H \"*\" -G");
+        }
+        return new Change(
+                lines.get(0), lines.get(1), lines.get(2), List.of(lines.get(3).split(",", -1)));
+    }
+
+    private synchronized void tryIn(long seconds, Change change) {
+        if (!later.isShutdown()) {
+            Future<?> _ = later.schedule(() -> attempt(seconds, change), seconds, TimeUnit.SECONDS);
+        }
+    }
+
+    private void attempt(long pause, Change change) {
+        var said = new StringBuilder();
+        int code = 1;
+        try (var session = NodeSession.here((_, answer) -> finish(change, answer), USER)) {
+            code = session.ask(Request.of(USER, "-G"), output -> said.append(output.text()));
+        } catch (IOException failed) {
+            said.append(failed);
+        }
+        String text = said.toString().strip();
+        if (!text.isEmpty() && !text.equals(told)) {
+            LOG.log(System.Logger.Level.WARNING, "the interrupted -G: {0}", text);
+        }
+        told = text;
+        if (code != 0) {
+            tryIn(Math.min(2 * pause, LONGEST_PAUSE_SECONDS), change);
+        }
+    }
+
+    /**
+     * Tries to finish the change, and returns 0 when nothing is left to do. What an administrator
+     * has applied since then stays.
+     */
+    private int finish(Change change, Answer answer) throws IOException {
+        if (clusters.waiting() != null) {
+            return 1;
+        }
+        try {
+            Cluster now = clusters.current();
+            ClusterCommands.Content content = content(change);
+            if (content != null && now != null && now.signature().equals(change.before())) {
+                new ClusterDelivery(command(change, content), answer, this, change.delivery())
+                        .finish(
+                                change.nodes(),
+                                new NextSessions(home, now, content, here, USER, _ -> false),
+                                content);
+            }
+        } catch (CommandFailed notYet) {
+            answer.error(notYet.sentence());
+            return 1;
+        }
+        ended(change.delivery());
+        return 0;
+    }
+
+    /** Reads the cluster that this change applies; null when a later change has taken its place. */
+    private synchronized ClusterCommands.@Nullable Content content(Change change)
+            throws IOException, CommandFailed {
+        return change.equals(read()) ? ClusterCommands.unpack(zip) : null;
+    }
+
+    /**
+     * Makes the {@code -G} command that goes on with the change. It lacks {@code --stop-modules}:
+     * that word was meant for the modules of that moment.
+     */
+    private static Request command(Change change, ClusterCommands.Content content) {
+        var words = new ArrayList<>(List.of("-G", "text=-G, which was interrupted"));
+        words.add("before=" + change.before());
+        words.add("after=" + content.signature());
+        if (!change.lock().isEmpty()) {
+            words.add("lock=" + change.lock());
+        }
+        return Request.of(USER, words.toArray(String[]::new));
+    }
+
+    @Override
+    public synchronized void close() {
+        later.shutdownNow();
+    }
+}

@@ -1,0 +1,220 @@
+package safekit.node.admin.maintenance;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import safekit.core.base.DisplayState;
+import safekit.core.base.ModuleState;
+import safekit.core.base.Substate;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.maintenance.Observation;
+import safekit.linux.mount.Fence;
+import safekit.linux.process.ProcessIdentity;
+import safekit.node.admin.install.FreedDirectories;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.supervision.ModuleStates;
+import safekit.node.errd.SystemdUnit;
+import safekit.node.home.ModuleHome;
+import safekit.node.local.Answer;
+import safekit.node.local.CommandFailed;
+import safekit.node.store.MaintenanceFiles;
+
+/**
+ * safeadmin's part of {@code safekit maintenance run}: prepares a module before the command, and
+ * restores it afterwards. The command itself runs on the caller's terminal, in the script {@code
+ * maintenance-run}. Thread-safe.
+ */
+public record CommandRuns(Modules modules, ModuleStates states, MaintenanceKeeper keeper) {
+    private static final int QUIET_SECONDS = 10;
+    private static final int SETTLE_SECONDS = 600;
+    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(2 * Observation.GRACE_SECONDS);
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    /** Restarts the application of a module. */
+    @FunctionalInterface
+    public interface Restart {
+        void run() throws IOException, CommandFailed;
+    }
+
+    /** Whether a command is running for this module. */
+    public boolean isRunning(ModuleHome module) throws IOException {
+        RunRecord run = RunRecord.read(module);
+        return run != null && !run.ended();
+    }
+
+    /** Whether this process runs a command for the module. */
+    public boolean isOwnedBy(ModuleHome module, ProcessIdentity owner) throws IOException {
+        RunRecord run = RunRecord.read(module);
+        return run != null && !run.ended() && run.owner().equals(owner);
+    }
+
+    /**
+     * Suspends supervision of the module on this node, and blocks its services unless it serves.
+     *
+     * @return the write-protected directories, over which the command needs an overlay
+     */
+    public List<Path> begin(ModuleHome module, ProcessIdentity owner, String author, Answer answer)
+            throws IOException, CommandFailed {
+        String name = module.name();
+        ModuleConfig config = config(module);
+        DisplayState state = settled(name, answer);
+        if (state.state() == ModuleState.WAIT) {
+            throw new CommandFailed(
+                    ("%1$s is waiting and could start the application at any moment: stop it first"
+                                    + " with safekit stop -m %1$s")
+                            .formatted(name));
+        }
+        List<SystemdUnit> units = ServiceGuard.units(config);
+        var run =
+                new RunRecord(
+                        owner,
+                        author,
+                        System.currentTimeMillis() / 1000,
+                        false,
+                        ServiceGuard.ids(units, unit -> !unit.isActive() && !unit.isStarting()),
+                        ServiceGuard.ids(units, unit -> !ServiceGuard.isEnabled(unit)));
+        keeper.record(module, run);
+        if (settled(name, answer).state().serves() != state.state().serves()) {
+            throw new CommandFailed(name + " has just changed its role: run the command again");
+        }
+        if (state.state().serves()) {
+            answer.error(
+                    "%s: %s. The command works on the live application.".formatted(name, state));
+            return List.of();
+        }
+        keeper.blockServices(module, run);
+        var fenced = new ArrayList<Path>();
+        for (Path directory : FreedDirectories.of(config)) {
+            if (Fence.raised(directory)) {
+                fenced.add(directory);
+                answer.error(
+                        "%s: %s. Changes in %s will be discarded."
+                                .formatted(name, state, directory));
+            }
+        }
+        return fenced;
+    }
+
+    /**
+     * Restores the module's services. Where it serves, restarts an application that the command has
+     * left stopped, unless the command failed. Then lets supervision resume.
+     *
+     * @param succeeded whether the command exited with 0
+     */
+    public void end(ModuleHome module, boolean succeeded, Restart restart, Answer answer)
+            throws IOException, CommandFailed {
+        String name = module.name();
+        RunRecord run = RunRecord.read(module);
+        if (run == null || run.ended()) {
+            throw new CommandFailed("no maintenance command is running for " + name);
+        }
+        boolean mayRestart = succeeded;
+        try {
+            for (String unit : ServiceGuard.restore(module, run)) {
+                answer.error(
+                        "%s: the command enabled %s. It is disabled again.".formatted(name, unit));
+            }
+            List<String> stopped = stoppedServices(module, run);
+            if (!stopped.isEmpty()) {
+                restart(
+                        name,
+                        String.join(", ", stopped) + " is stopped",
+                        mayRestart,
+                        restart,
+                        answer);
+                mayRestart = false;
+            }
+        } finally {
+            keeper.record(module, run.asEnded());
+        }
+        String failure = awaitResumption(module);
+        if (!failure.isEmpty() && mayRestart && serves(name)) {
+            restart(name, failure, true, restart, answer);
+            boolean _ = keeper.reconcile();
+            failure = awaitResumption(module);
+        }
+        if (!failure.isEmpty()) {
+            throw new CommandFailed(
+                    ("%1$s: %2$s, so supervision stays off on this node. When the cause is fixed:"
+                                    + " safekit restart -m %1$s")
+                            .formatted(name, failure));
+        }
+    }
+
+    /** Within a window, services that the administrator had stopped before stay stopped. */
+    private List<String> stoppedServices(ModuleHome module, RunRecord run)
+            throws IOException, CommandFailed {
+        if (!serves(module.name())) {
+            return List.of();
+        }
+        var stopped = new ArrayList<>(ServiceGuard.stopped(config(module)));
+        if (new MaintenanceFiles(module).window().on()) {
+            stopped.removeAll(run.inactive());
+        }
+        return stopped;
+    }
+
+    private void restart(String name, String why, boolean allowed, Restart restart, Answer answer)
+            throws IOException, CommandFailed {
+        if (!allowed) {
+            throw new CommandFailed(
+                    ("%1$s: %2$s. The command failed, so the application may be half upgraded and is"
+                                    + " not restarted. When the cause is fixed: safekit restart -m %1$s")
+                            .formatted(name, why));
+        }
+        answer.error("%s: %s. Restarting the application.".formatted(name, why));
+        DisplayState _ = settled(name, answer);
+        restart.run();
+        if (!settled(name, answer).state().serves()) {
+            throw new CommandFailed(
+                    "%1$s: the application did not start. The reason: safekit why -m %1$s"
+                            .formatted(name));
+        }
+    }
+
+    /** Waits until the run is over for the keeper. Returns what prevents that, or an empty text. */
+    private String awaitResumption(ModuleHome module) throws IOException {
+        long deadline = System.nanoTime() + CHECK_TIMEOUT.toNanos();
+        while (keeper.hasRun(module)) {
+            Observation seen = keeper.observation(module.name());
+            if (seen.result() == Observation.Result.FAILED) {
+                return seen.detail();
+            }
+            if (System.nanoTime() - deadline > 0) {
+                return "its checks have no result after %d s".formatted(CHECK_TIMEOUT.toSeconds());
+            }
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+        return "";
+    }
+
+    private boolean serves(String name) throws IOException {
+        return states.of(name).state().serves();
+    }
+
+    /** Waits for the end of a transition. */
+    private DisplayState settled(String name, Answer answer) throws IOException, CommandFailed {
+        ModuleStates.Wanted stable = state -> state.substate() != Substate.Transient;
+        if (stable.isReached(states.of(name))
+                || states.await(name, stable, QUIET_SECONDS, answer)) {
+            return states.of(name);
+        }
+        answer.error("%s: waiting for the end of %s.".formatted(name, states.of(name)));
+        if (!states.await(name, stable, SETTLE_SECONDS, answer)) {
+            throw new CommandFailed(
+                    "%s is still %s: safekit status shows why".formatted(name, states.of(name)));
+        }
+        return states.of(name);
+    }
+
+    private ModuleConfig config(ModuleHome module) throws IOException, CommandFailed {
+        ModuleConfig config = modules.active(module.name());
+        if (config == null) {
+            throw new CommandFailed("the module %s is not configured".formatted(module.name()));
+        }
+        return config;
+    }
+}

@@ -1,0 +1,62 @@
+package safekit.node.admin.maintenance;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import safekit.node.disk.DurableFile;
+import safekit.node.store.KeptValues;
+
+/** The file that exists from {@code safekit node drain} until {@code resume}. Thread-safe. */
+public final class DrainMark {
+    private final Path file;
+
+    DrainMark(Path file) {
+        this.file = file;
+    }
+
+    public boolean isSet() {
+        return Files.exists(file);
+    }
+
+    /** Marks the node as drained. If it is already, the first author and time stay. */
+    public synchronized void set(String author) throws IOException {
+        if (!isSet()) {
+            String now = Long.toString(System.currentTimeMillis() / 1000);
+            String name = author.replaceAll("\\p{Cc}", " ");
+            KeptValues.open(file).put(Map.of("author", name, "since", now));
+        }
+    }
+
+    /** Adds modules that are stopped because of the drain, and that {@code resume} starts. */
+    public synchronized void addStopped(Collection<String> modules) throws IOException {
+        var all = new TreeSet<>(stopped());
+        if (all.addAll(modules)) {
+            KeptValues.open(file).put(Map.of("stopped", String.join(" ", all)));
+        }
+    }
+
+    public List<String> stopped() throws IOException {
+        String names = KeptValues.open(file).text("stopped", "");
+        return Stream.of(names.split(" ", -1)).filter(each -> !each.isEmpty()).toList();
+    }
+
+    String author() throws IOException {
+        return KeptValues.open(file).text("author", "");
+    }
+
+    long since() throws IOException {
+        return KeptValues.open(file).number("since", 0);
+    }
+
+    public synchronized void clear() throws IOException {
+        if (Files.deleteIfExists(file)) {
+            DurableFile.syncDirectory(Objects.requireNonNull(file.getParent()));
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package safekit.node.admin.maintenance;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import safekit.core.config.module.ModuleConfig;
+import safekit.node.errd.ModuleServices;
+import safekit.node.errd.ResolvedService;
+import safekit.node.errd.Systemctl;
+import safekit.node.errd.SystemdUnit;
+import safekit.node.home.ModuleHome;
+
+/**
+ * Keeps the scripts of packages from starting or enabling a module's systemd services where they
+ * must not run.
+ *
+ * <p>A start is blocked by a runtime drop-in with a condition that fails. Unlike a mask, that lets
+ * {@code systemctl start} succeed, and unlike policy-rc.d it also covers scripts that call
+ * systemctl directly. The condition tests the drop-in's own path, so deleting the file lifts the
+ * block at once, and so does a reboot.
+ */
+final class ServiceGuard {
+    private static final Path RUNTIME_UNITS = Path.of("/run/systemd/system");
+
+    private ServiceGuard() {}
+
+    /** The units of the module's services with their workers and triggers; none without systemd. */
+    static List<SystemdUnit> units(ModuleConfig config) throws IOException {
+        var units = new TreeMap<String, SystemdUnit>();
+        for (ResolvedService service : resolve(ModuleServices.names(config))) {
+            Stream.concat(
+                            service.allUnits().stream(),
+                            Systemctl.SYSTEM.show(service.triggers()).stream())
+                    .filter(SystemdUnit::exists)
+                    .forEach(unit -> units.put(unit.id(), unit));
+        }
+        return List.copyOf(units.values());
+    }
+
+    /** The units that the module's start scripts start and that do not run. */
+    static List<String> stopped(ModuleConfig config) throws IOException {
+        return resolve(ModuleServices.managed(config.user())).stream()
+                .flatMap(service -> service.allUnits().stream())
+                .filter(unit -> !unit.isActive() && !unit.isStarting())
+                .map(SystemdUnit::id)
+                .toList();
+    }
+
+    private static List<ResolvedService> resolve(List<String> names) throws IOException {
+        return Systemctl.SYSTEM.isBooted() ? ModuleServices.resolve(names) : List.of();
+    }
+
+    static List<String> ids(Collection<SystemdUnit> units, Predicate<SystemdUnit> wanted) {
+        return units.stream().filter(wanted).map(SystemdUnit::id).toList();
+    }
+
+    static boolean isEnabled(SystemdUnit unit) {
+        return unit.unitFileState().equals("enabled");
+    }
+
+    /** Turns each start of these units into a successful no-op. */
+    static void block(ModuleHome module, List<String> units) throws IOException {
+        for (String unit : units) {
+            Path file = dropIn(module, unit);
+            Files.createDirectories(RUNTIME_UNITS.resolve(unit + ".d"));
+            Files.writeString(
+                    file,
+                    "# Removed when \"safekit maintenance run\" ends.\n[Unit]\nConditionPathExists=!"
+                            + file.toString().replace("%", "%%")
+                            + "\n");
+        }
+        if (!units.isEmpty()) {
+            String _ = Systemctl.SYSTEM.run(List.of("daemon-reload"));
+        }
+    }
+
+    /**
+     * Lifts the blocks, and disables the units that the command has enabled. Returns the latter.
+     */
+    static List<String> restore(ModuleHome module, RunRecord run) throws IOException {
+        for (String unit : run.inactive()) {
+            unblock(module, unit);
+        }
+        if (run.inactive().isEmpty() && run.disabled().isEmpty()) {
+            return List.of();
+        }
+        // Until the reload, systemd reports the state of a unit file that it has cached.
+        String _ = Systemctl.SYSTEM.run(List.of("daemon-reload"));
+        List<String> enabled = ids(Systemctl.SYSTEM.show(run.disabled()), ServiceGuard::isEnabled);
+        for (String unit : enabled) {
+            String _ = Systemctl.SYSTEM.run(List.of("disable", "--", unit));
+        }
+        return enabled;
+    }
+
+    private static void unblock(ModuleHome module, String unit) throws IOException {
+        Path directory = RUNTIME_UNITS.resolve(unit + ".d");
+        if (Files.deleteIfExists(dropIn(module, unit))) {
+            try (Stream<Path> others = Files.list(directory)) {
+                if (others.findAny().isEmpty()) {
+                    Files.delete(directory);
+                }
+            }
+        }
+    }
+
+    private static Path dropIn(ModuleHome module, String unit) {
+        return RUNTIME_UNITS.resolve(unit + ".d/safekit-maintenance-" + module.name() + ".conf");
+    }
+}

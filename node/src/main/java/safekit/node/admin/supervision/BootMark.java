@@ -1,0 +1,35 @@
+package safekit.node.admin.supervision;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import safekit.linux.sys.ProcFile;
+import safekit.node.disk.DurableFile;
+
+/**
+ * A file by which safeadmin knows whether the machine was started since the last start of
+ * safeadmin. It names the boot of the kernel, and that of the container by the start time of
+ * process 1.
+ */
+public record BootMark(Path file) {
+    private static final int START_TIME = 19;
+
+    public boolean isNewBoot() throws IOException {
+        return !Files.exists(file) || !Files.readString(file).trim().equals(current());
+    }
+
+    public boolean exists() {
+        return Files.exists(file);
+    }
+
+    public void set() throws IOException {
+        DurableFile.write(file, current() + "\n");
+    }
+
+    private static String current() throws IOException {
+        String boot = ProcFile.line(Path.of("/proc/sys/kernel/random/boot_id"));
+        String stat = Files.readString(Path.of("/proc/1/stat"));
+        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+        return boot + " " + fields[START_TIME];
+    }
+}

@@ -1,0 +1,200 @@
+package safekit.node.admin.supervision;
+
+import static java.lang.System.Logger.Level.ERROR;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.mirror.Order;
+import safekit.node.admin.install.Modules;
+import safekit.node.disk.DurableFile;
+import safekit.node.home.ModuleHome;
+import safekit.node.local.CommandFailed;
+import safekit.node.store.ExitCode;
+
+/**
+ * Starts modules without an order of an administrator: those that start with the machine, each
+ * after its {@code boot_delay}, and those that ran when safeadmin ended while the machine went on.
+ * Each is tried again until it runs. A file for each module that still has to start is on the disk,
+ * in case safeadmin dies meanwhile. Thread-safe.
+ */
+public final class BootStarts {
+    private static final System.Logger LOG = System.getLogger(BootStarts.class.getName());
+    private static final long RETRY_SECONDS = 10;
+    private static final String WITH_MACHINE = "starts with the machine\n";
+    private static final String RAN = "ran when safeadmin ended\n";
+
+    private final Modules modules;
+    private final Supervisor supervisor;
+    private final ScheduledExecutorService later;
+    private final Consumer<String> beforeStart;
+
+    /** The modules that still have to start, each with its order. */
+    private final Map<String, Order> awaited = new TreeMap<>();
+
+    /**
+     * @param beforeStart is called with each module before it starts, and may wait
+     */
+    public BootStarts(
+            Modules modules,
+            Supervisor supervisor,
+            ScheduledExecutorService later,
+            Consumer<String> beforeStart) {
+        this.beforeStart = beforeStart;
+        this.modules = modules;
+        this.supervisor = supervisor;
+        this.later = later;
+    }
+
+    /**
+     * Finds out which modules have to start.
+     *
+     * @param newBoot whether the machine was started since the last safeadmin; otherwise what that
+     *     one left counts
+     * @param marked whether the last safeadmin left a {@link BootMark}. The first version removed
+     *     it at its end, and did not note which modules ran
+     */
+    public synchronized void note(boolean newBoot, boolean marked) throws IOException {
+        for (String name : modules.configured()) {
+            try {
+                ModuleHome module = modules.required(name);
+                Path file = file(module);
+                boolean ranUnmarked = !marked && endedSinceBoot(module);
+                if (ranUnmarked) {
+                    DurableFile.write(file, RAN);
+                }
+                boolean withMachine = newBoot && !ranUnmarked;
+                boolean starts =
+                        withMachine
+                                ? supervisor.settings().startsAtBoot(module)
+                                : Files.exists(file);
+                if (starts && withMachine) {
+                    awaited.put(name, Order.WITH_MACHINE);
+                    DurableFile.write(file, WITH_MACHINE);
+                } else if (starts) {
+                    boolean ran = Files.readString(file).equals(RAN);
+                    awaited.put(name, ran ? Order.AUTOMATIC : Order.WITH_MACHINE);
+                } else {
+                    Files.deleteIfExists(file);
+                }
+            } catch (IOException | CommandFailed e) {
+                LOG.log(ERROR, "module {0}, start with the machine: {1}", name, e);
+            }
+        }
+    }
+
+    /** Whether the module was started, nobody ordered it to stop, and it ended since the boot. */
+    private static boolean endedSinceBoot(ModuleHome module) throws IOException {
+        Instant ended = ExitCode.last(module);
+        Instant boot =
+                ProcessHandle.of(1).flatMap(first -> first.info().startInstant()).orElse(null);
+        boolean since = ended != null && boot != null && ended.isAfter(boot);
+        return since && StartMark.of(module).isSet();
+    }
+
+    /**
+     * Notes which modules run, before safeadmin ends and stops them. Nobody ordered them to stop,
+     * so the next safeadmin starts them again. After a new start of the machine their boot setting
+     * counts instead.
+     */
+    public synchronized void noteRunning() {
+        for (String name : supervisor.wanted()) {
+            try {
+                DurableFile.write(file(modules.required(name)), RAN);
+            } catch (IOException | CommandFailed e) {
+                LOG.log(ERROR, "module {0} will not start again by itself: {1}", name, e);
+            }
+        }
+    }
+
+    /** Starts the modules that {@link #note} found. */
+    public synchronized void begin() {
+        awaited.forEach(
+                (name, order) -> {
+                    ModuleConfig config = modules.readable(name);
+                    boolean withMachine = order.equals(Order.WITH_MACHINE);
+                    long delay =
+                            config == null || !withMachine
+                                    ? 0
+                                    : config.service().bootDelay().toMillis();
+                    Future<?> _ = later.schedule(() -> start(name), delay, TimeUnit.MILLISECONDS);
+                });
+    }
+
+    /** Called before somebody starts the module. It may get a newer configuration first. */
+    public void prepare(String module) {
+        beforeStart.accept(module);
+    }
+
+    /** Whether the module still has to start. */
+    public synchronized boolean awaits(String module) {
+        return awaited.containsKey(module);
+    }
+
+    /** Called when somebody stops the module. After this it no longer starts by itself. */
+    public synchronized void cancel(ModuleHome module) throws IOException {
+        awaited.remove(module.name());
+        supervisor.settings().sight().startCancelled(module.name());
+        Files.deleteIfExists(file(module));
+    }
+
+    /**
+     * Keeps all configured modules from starting by themselves, as {@link #cancel} does for one.
+     */
+    public void cancelAll() throws IOException {
+        for (String name : modules.configured()) {
+            try {
+                cancel(modules.required(name));
+            } catch (CommandFailed uninstalled) {
+                LOG.log(ERROR, "{0}: {1}", name, uninstalled.getMessage());
+            }
+        }
+    }
+
+    /**
+     * Starts the module, and tries again later when that fails. A full disk or another command on
+     * the module can last for long.
+     */
+    private void start(String name) {
+        if (awaits(name)) {
+            prepare(name);
+            startNow(name);
+        }
+    }
+
+    private synchronized void startNow(String name) {
+        Order order = awaited.get(name);
+        if (order == null) {
+            return;
+        }
+        if (!modules.isInstalled(name)) {
+            awaited.remove(name);
+            return;
+        }
+        try {
+            if (modules.isConfigured(name) && !supervisor.runs(name)) {
+                supervisor.start(name, order);
+            }
+            cancel(modules.required(name));
+        } catch (IOException | CommandFailed e) {
+            String reason =
+                    String.valueOf(e.getMessage())
+                            .replace("the module " + name + " cannot start: ", "");
+            supervisor.settings().sight().startRefused(name, reason);
+            LOG.log(ERROR, "module {0} does not start yet: {1}", name, e);
+            Future<?> _ = later.schedule(() -> start(name), RETRY_SECONDS, TimeUnit.SECONDS);
+        }
+    }
+
+    private static Path file(ModuleHome module) {
+        return module.userVar().resolve("boot.pending");
+    }
+}

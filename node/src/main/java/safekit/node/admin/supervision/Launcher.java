@@ -1,0 +1,94 @@
+package safekit.node.admin.supervision;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import safekit.node.disk.FileTree;
+import safekit.node.home.ModuleHome;
+import safekit.node.setup.ActiveConfig;
+
+/** Starts the process of a module for the {@link Supervisor}. */
+@FunctionalInterface
+public interface Launcher {
+    /**
+     * Starts a process with these arguments. It gets a session of its own, so that it does not get
+     * the signals to safeadmin's group and goes on when safeadmin ends.
+     */
+    Process launch(ModuleHome module, List<String> arguments) throws IOException;
+
+    /**
+     * Returns a launcher that starts {@code safekit.node.module.Main} with the Java, the class path
+     * and the class data archive of this process. A module without replication does little, so its
+     * code is not compiled for speed; that spares a quarter of its start.
+     */
+    static Launcher java() {
+        List<String> words = words();
+        List<String> small = new ArrayList<>(words);
+        small.add(1, "-XX:TieredStopAtLevel=1");
+        return (module, arguments) ->
+                command(replicates(module) ? words : small).launch(module, arguments);
+    }
+
+    private static boolean replicates(ModuleHome module) {
+        try {
+            return ActiveConfig.read(module).rfs() != null;
+        } catch (IOException unusable) {
+            return true; // The process tells in the module's log what is wrong.
+        }
+    }
+
+    private static List<String> words() {
+        var words = new ArrayList<String>();
+        words.add(ProcessHandle.current().info().command().orElse("java"));
+        words.addAll(
+                List.of(
+                        "-XX:+UseSerialGC",
+                        "-XX:-UsePerfData",
+                        "-Xms32m",
+                        "-Xmx256m",
+                        "-XX:MaxHeapFreeRatio=40",
+                        "-XX:-ShrinkHeapInSteps",
+                        "-XX:+ExitOnOutOfMemoryError"));
+        String chosen = System.getenv().getOrDefault("SAFEKIT_JAVA_OPTIONS", "").strip();
+        if (!chosen.isEmpty()) {
+            words.addAll(List.of(chosen.split("\\s+")));
+        }
+        String classPath = System.getProperty("java.class.path", "");
+        Path archive = Path.of(classPath.split(":", 2)[0]).resolveSibling("node.jsa");
+        if (Files.isReadable(archive)) {
+            // Java ignores an archive of another version; these options keep it from complaining.
+            words.add("-XX:SharedArchiveFile=" + archive);
+            words.addAll(List.of("-Xlog:aot*=off", "-Xlog:cds*=off"));
+        }
+        words.addAll(
+                List.of(
+                        "--enable-native-access=ALL-UNNAMED",
+                        "-cp",
+                        classPath,
+                        "safekit.node.module.Main"));
+        return words;
+    }
+
+    /**
+     * Returns a launcher that starts this command with the arguments behind it. Its output goes to
+     * SAFEUSERVAR/process.out.
+     */
+    static Launcher command(List<String> command) {
+        return (module, arguments) -> {
+            List<String> words = new ArrayList<>(List.of("setsid"));
+            words.addAll(command);
+            words.addAll(arguments);
+            File out = module.userVar().resolve("process.out").toFile();
+            FileTree.limit(out.toPath(), 1 << 20);
+            return new ProcessBuilder(words)
+                    .directory(module.userVar().toFile())
+                    .redirectErrorStream(true)
+                    .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(out))
+                    .start();
+        };
+    }
+}

@@ -1,0 +1,181 @@
+package safekit.node.admin.supervision;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import safekit.core.local.LocalMessage.Request;
+import safekit.node.local.LocalConnection;
+
+/**
+ * Asks a module process again and again whether it lives, and has it killed when it has not
+ * answered for too long. With each question it tells the process what is known of the cluster, and
+ * it asks at once when that changes. A new process is waited for as long as its start makes
+ * progress, and may go without progress ten times as long.
+ */
+final class LifeCheck implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(LifeCheck.class.getName());
+    private static final int ASKED_PER_PATIENCE = 5;
+    private static final long LOOK_NANOS = 50_000_000;
+
+    /** A process that has not answered yet may go without progress so many times longer. */
+    private static final int TO_BEGIN = 10;
+
+    private final String name;
+    private final Path socket;
+    private final ClusterSight sight;
+    private volatile Duration patience;
+    private final Watcher watcher;
+    private volatile boolean closed;
+    private volatile boolean answered;
+
+    /** Whether the process has accepted a connection, which ends its start. */
+    private volatile boolean listens;
+
+    /** The time of the last answer; before the first one, the last progress of the start. */
+    private volatile long answeredAt = System.nanoTime();
+
+    /** Looks after the process. */
+    interface Watcher {
+        /**
+         * The process has answered.
+         *
+         * @param stops whether it will stop by itself and not start again
+         */
+        void lives(boolean stops);
+
+        /**
+         * The process has not answered for too long and must be killed.
+         *
+         * @param timeout that of its heartbeats
+         */
+        void isSilent(long millis, Duration timeout);
+
+        /** Whether the start of the process has made progress since the last call. */
+        boolean startAdvanced();
+
+        /**
+         * The process has never answered, has made no progress for too long, and must be killed.
+         */
+        void startHangs(long millis);
+    }
+
+    LifeCheck(String name, Path socket, ModuleSettings settings, Watcher watcher)
+            throws IOException {
+        this.name = name;
+        this.socket = socket;
+        this.patience = settings.patience(name);
+        this.sight = settings.sight();
+        this.watcher = watcher;
+    }
+
+    /** Takes the timeout of a new configuration. */
+    void reconfigure(Duration nextPatience) {
+        patience = nextPatience;
+    }
+
+    void start() {
+        Thread asking = Thread.ofPlatform().name("pulse " + name).daemon().unstarted(this::ask);
+        sight.begins(name, asking);
+        asking.start();
+        Thread.ofPlatform().name("hung " + name).daemon().start(this::judge);
+    }
+
+    private void ask() {
+        while (!closed) {
+            if (Files.exists(socket)) {
+                try (LocalConnection connection = LocalConnection.to(socket)) {
+                    listens = true;
+                    askOn(connection);
+                } catch (IOException e) {
+                    LOG.log(System.Logger.Level.DEBUG, "pulse of {0}: {1}", name, e.getMessage());
+                }
+            }
+            // Soon, because nobody knows when a new process begins to listen.
+            LockSupport.parkNanos(LOOK_NANOS);
+        }
+    }
+
+    private void askOn(LocalConnection connection) throws IOException {
+        while (!closed) {
+            var words = new ArrayList<>(List.of("pulse"));
+            words.addAll(sight.words(name));
+            var answer = new StringBuilder();
+            connection.ask(
+                    Request.of("safeadmin", words.toArray(String[]::new)),
+                    output -> answer.append(output.text()));
+            answeredAt = System.nanoTime();
+            answered = true;
+            String first = answer.toString().lines().findFirst().orElse("");
+            watcher.lives(List.of(first.split(" ", -1)).contains(ModuleStates.ENDS));
+            sight.answered(name, answer.toString());
+            pause();
+        }
+    }
+
+    private void judge() {
+        long last = System.nanoTime();
+        while (!closed) {
+            pause();
+            long now = System.nanoTime();
+            if (!listens && watcher.startAdvanced()) {
+                answeredAt = now;
+            }
+            // Read before the time of the last answer, because one may come just now.
+            long most = mostSilentNanos();
+            long silent = now - answeredAt;
+            boolean ownPause = now - last > patience.toNanos() / 2;
+            last = now;
+            if (ownPause) {
+                answeredAt = Math.max(answeredAt, now);
+            } else if (silent > most && !closed) {
+                kill(now - silent, TimeUnit.NANOSECONDS.toMillis(silent));
+                return;
+            } else if (answered && silent > interval() + PulseRequests.TIMEOUT.toNanos()) {
+                reportSilence(now - silent, false);
+            }
+        }
+    }
+
+    private void kill(long since, long millis) {
+        boolean starting = !answered;
+        if (starting) {
+            watcher.startHangs(millis);
+        } else {
+            watcher.isSilent(millis, patience.multipliedBy(2));
+        }
+        reportSilence(since, true);
+        // The log comes last, because it may be on the disk that made the process hang.
+        String what = starting ? "was starting and has made no progress" : "has not answered";
+        LOG.log(System.Logger.Level.ERROR, "module {0} {1} for {2} ms: killed", name, what, millis);
+    }
+
+    /** Synchronized with {@link #close}: afterwards the next process of the module may run. */
+    private synchronized void reportSilence(long since, boolean killed) {
+        if (!closed) {
+            sight.isSilent(name, since, killed);
+        }
+    }
+
+    private long interval() {
+        return patience.toNanos() / ASKED_PER_PATIENCE;
+    }
+
+    private long mostSilentNanos() {
+        return answered ? patience.toNanos() : TO_BEGIN * patience.toNanos();
+    }
+
+    private void pause() {
+        LockSupport.parkNanos(interval());
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        sight.ends(name);
+    }
+}

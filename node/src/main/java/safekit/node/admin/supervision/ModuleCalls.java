@@ -1,0 +1,75 @@
+package safekit.node.admin.supervision;
+
+import java.io.IOException;
+import java.net.SocketException;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import safekit.core.local.LocalMessage.Output;
+import safekit.core.local.LocalMessage.Request;
+import safekit.node.home.Home;
+import safekit.node.local.CommandFailed;
+import safekit.node.local.LocalConnection;
+
+/**
+ * Sends questions and orders to the processes of modules. Thread-safe.
+ *
+ * @param runs whether a process of the module runs
+ */
+public record ModuleCalls(Home home, Predicate<String> runs) {
+    private static final Duration TO_BEGIN = Duration.ofSeconds(20);
+    private static final Duration POLL = Duration.ofMillis(50);
+
+    /** Asks the process of a module. Fails when none answers. */
+    public int ask(String name, Request request, Consumer<Output> sink) throws IOException {
+        try (LocalConnection connection = LocalConnection.to(home.module(name).socket())) {
+            return connection.ask(request, sink);
+        }
+    }
+
+    /**
+     * Asks the process of a module. When it was just started and does not answer yet, this waits
+     * for it.
+     */
+    public int askPatiently(String name, Request request, Consumer<Output> sink)
+            throws IOException, CommandFailed {
+        try (LocalConnection connection = connect(name)) {
+            if (connection == null) {
+                throw new CommandFailed(
+                        "the module %1$s is not running: start it with safekit start -m %1$s"
+                                .formatted(name));
+            }
+            return connection.ask(request, sink);
+        }
+    }
+
+    /** Waits until the process of a module that was just started listens, or none runs. */
+    public void awaitProcess(String name) throws IOException {
+        LocalConnection connection = connect(name);
+        if (connection != null) {
+            connection.close();
+        }
+    }
+
+    /**
+     * Connects to the module's process, and waits while it does not listen yet; null when no
+     * process runs.
+     */
+    private @Nullable LocalConnection connect(String name) throws IOException {
+        long end = System.nanoTime() + TO_BEGIN.toNanos();
+        while (runs.test(name)) {
+            try {
+                return LocalConnection.to(home.module(name).socket());
+            } catch (SocketException notYet) {
+                if (System.nanoTime() > end) {
+                    throw new IOException(
+                            "the process of the module " + name + " does not answer", notYet);
+                }
+            }
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+        return null;
+    }
+}

@@ -1,0 +1,122 @@
+package safekit.node.admin.supervision;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import safekit.core.base.DisplayState;
+import safekit.core.base.ModuleState;
+import safekit.core.base.Substate;
+import safekit.core.local.LocalMessage.Request;
+import safekit.core.mirror.Phase;
+import safekit.node.local.Answer;
+import safekit.node.web.ModuleSight;
+
+/** Asks the processes of modules for their states. Thread-safe. */
+public final class ModuleStates {
+    private static final DisplayState STOPPED =
+            new DisplayState(ModuleState.STOP, Substate.NotReady);
+    private static final DisplayState BEGINNING =
+            new DisplayState(ModuleState.WAIT, Substate.Transient);
+    private static final String EPOCH = "epoch=";
+
+    /** By this word a process says that it will stop by itself and not start again. */
+    static final String ENDS = "ends";
+
+    private static final long POLL_NANOS = 200_000_000;
+
+    private final Supervisor supervisor;
+
+    public ModuleStates(Supervisor supervisor) {
+        this.supervisor = supervisor;
+    }
+
+    /**
+     * What a module process answers to the question whether it lives.
+     *
+     * @param phase of a mirror; null for other modules
+     * @param consistent whether its data is that of one moment
+     * @param ends whether it will stop by itself and not start again
+     * @param startEpoch changes with each start of its application
+     */
+    public record SignOfLife(
+            @Nullable Phase phase,
+            DisplayState state,
+            boolean consistent,
+            boolean ends,
+            long startEpoch) {}
+
+    /**
+     * Asks the module's process for a sign of life. Null when none runs or it does not answer yet.
+     */
+    public @Nullable SignOfLife pulse(String module) throws IOException {
+        StringBuilder text = new StringBuilder();
+        try {
+            supervisor
+                    .questions()
+                    .ask(
+                            module,
+                            Request.of("safeadmin", "pulse"),
+                            output -> text.append(output.text()));
+        } catch (IOException notYet) {
+            return null;
+        }
+        String[] words = text.toString().lines().findFirst().orElse("").split(" ", -1);
+        if (words.length < 3) {
+            throw new IOException("module " + module + " answered '" + text + "' to a pulse");
+        }
+        var state = new DisplayState(ModuleState.valueOf(words[1]), Substate.valueOf(words[2]));
+        return new SignOfLife(
+                words[0].equals("-") ? null : Phase.valueOf(words[0]),
+                state,
+                !List.of(words).contains("mixture"),
+                List.of(words).contains(ENDS),
+                startEpoch(words[words.length - 1]));
+    }
+
+    private static long startEpoch(String word) {
+        return word.startsWith(EPOCH) ? Long.parseLong(word.substring(EPOCH.length())) : 0;
+    }
+
+    /**
+     * The state of a module: STOP NotReady when no process runs, WAIT Transient while a new process
+     * does not answer yet.
+     */
+    public DisplayState of(String module) throws IOException {
+        return shown(module).state();
+    }
+
+    /** The state of a module and the start of its application, for the public pages. */
+    public ModuleSight.Shown shown(String module) throws IOException {
+        SignOfLife pulse = supervisor.runs(module) ? pulse(module) : null;
+        if (pulse != null) {
+            return new ModuleSight.Shown(pulse.state(), pulse.startEpoch());
+        }
+        return new ModuleSight.Shown(supervisor.runs(module) ? BEGINNING : STOPPED, 0);
+    }
+
+    /** The state for which somebody waits. */
+    @FunctionalInterface
+    public interface Wanted {
+        boolean isReached(DisplayState state);
+    }
+
+    /**
+     * Waits until the state is reached. Returns false when the caller has gone or the time is over.
+     * 0 seconds means no limit.
+     */
+    public boolean await(String module, Wanted wanted, int seconds, Answer answer)
+            throws IOException {
+        long end = System.nanoTime() + seconds * 1_000_000_000L;
+        while (!answer.isAbandoned()) {
+            if (wanted.isReached(of(module))) {
+                return true;
+            }
+            if (seconds > 0 && System.nanoTime() - end > 0) {
+                return false;
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+        return false;
+    }
+}

@@ -1,0 +1,88 @@
+package safekit.node.admin.supervision;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.StaticChange;
+import safekit.core.config.module.StaticChanges;
+import safekit.core.config.module.service.Mode;
+import safekit.core.local.LocalMessage.Request;
+import safekit.node.admin.install.Configuration;
+import safekit.node.admin.install.Modules;
+import safekit.node.home.ModuleHome;
+import safekit.node.local.Answer;
+import safekit.node.local.CommandFailed;
+import safekit.node.store.UserSetting;
+
+/** Lets a running module take over another configuration. */
+public final class RunningModule implements Configuration.User {
+    private static final String KEY = "conf/modulekey.dat";
+
+    private final Modules modules;
+    private final ModuleCalls questions;
+    private final Answer answer;
+    private final String name;
+
+    public RunningModule(String name, Modules modules, ModuleCalls questions, Answer answer) {
+        this.name = name;
+        this.modules = modules;
+        this.questions = questions;
+        this.answer = answer;
+    }
+
+    @Override
+    public void admit(ModuleHome module, ModuleConfig next) throws IOException, CommandFailed {
+        ModuleConfig before = modules.active(name);
+        var reasons = new ArrayList<String>();
+        if (before != null) {
+            StaticChanges.between(before, next).stream()
+                    .map(StaticChange::sentence)
+                    .forEach(reasons::add);
+            if (before.user() != null && next.user() == null) {
+                reasons.add("<user> is removed: no script could stop the application any more");
+            }
+        }
+        // A mirror says itself whether its key can change now.
+        if (next.mode() != Mode.MIRROR
+                && !same(module.current().resolve(KEY), module.active().resolve(KEY))) {
+            reasons.add("the key of the module changes");
+        }
+        if (!reasons.isEmpty()) {
+            reasons.forEach(answer::error);
+            throw refusal(name, "is running and cannot take this over");
+        }
+    }
+
+    /** Refuses a command because the module runs. */
+    public static CommandFailed refusal(String name, String why) {
+        return new CommandFailed(
+                "the module %1$s %2$s: stop it first with safekit stop -m %1$s"
+                        .formatted(name, why));
+    }
+
+    private static boolean same(Path one, Path other) throws IOException {
+        boolean both = Files.exists(one) && Files.exists(other);
+        return both ? Files.mismatch(one, other) < 0 : Files.exists(one) == Files.exists(other);
+    }
+
+    /** Sets these switches of the module back to what the configuration says. */
+    public void reset(List<String> switches, boolean failover) throws IOException, CommandFailed {
+        for (String each : switches) {
+            String value = each.equals(UserSetting.FAILOVER) && !failover ? "off" : "on";
+            if (questions.ask(name, Request.of("safeadmin", each, value), answer::pass) != 0) {
+                throw new CommandFailed("the module %s did not set %s back".formatted(name, each));
+            }
+        }
+    }
+
+    @Override
+    public void reconfigure() throws IOException, CommandFailed {
+        int code = questions.ask(name, Request.of("safeadmin", "config"), answer::pass);
+        if (code != 0) {
+            throw new CommandFailed("the module " + name + " did not take it over");
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package safekit.node.admin.supervision;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.message.Message;
+import safekit.core.mirror.Order;
+import safekit.core.volume.WrongVolume;
+import safekit.node.admin.install.Requirements;
+import safekit.node.admin.volume.Volumes;
+import safekit.node.home.ModuleHome;
+import safekit.node.local.CommandFailed;
+import safekit.node.store.ModuleLog;
+
+/**
+ * Refuses to start a module that lacks something on this machine. safeadmin tries some starts again
+ * and again, so the log of the module tells each reason only once. Not thread-safe.
+ */
+final class StartConditions {
+    private final Map<String, String> told = new TreeMap<>();
+
+    /** Fails with the reason when the machine lacks something that the module needs. */
+    void require(ModuleHome module, @Nullable ModuleConfig config, Order order)
+            throws IOException, CommandFailed {
+        String unmet = config == null ? "" : unmet(module, config, order);
+        if (unmet.isEmpty()) {
+            told.remove(module.name());
+            return;
+        }
+        if (!unmet.equals(told.put(module.name(), unmet))) {
+            try (var log = new ModuleLog(module.log())) {
+                log.write(Message.PRINT_EVENT.line("start refused: " + unmet).from("safeadmin"), 0);
+            }
+        }
+        throw new CommandFailed("the module %s cannot start: %s".formatted(module.name(), unmet));
+    }
+
+    /** The volumes come first: without its volume a directory is missing, but must not be made. */
+    private static String unmet(ModuleHome module, ModuleConfig config, Order order)
+            throws IOException {
+        Volumes volumes = Volumes.inspect(module, config);
+        for (WrongVolume wrong : volumes.wrong()) {
+            if (!wrong.isAcceptedBy(order)) {
+                return wrong.explanation();
+            }
+        }
+        String unmet = Requirements.unmet(module, config);
+        if (unmet.isEmpty()) {
+            volumes.accept();
+        }
+        return unmet;
+    }
+}

@@ -1,0 +1,87 @@
+package safekit.node.admin.supervision;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import safekit.node.local.Answer;
+import safekit.node.local.CommandFailed;
+
+/**
+ * Knows which modules are about to stop. The command {@code stop} returns before the application
+ * has ended. So the next command waits here, instead of speaking to a process that is about to end.
+ * Thread-safe.
+ */
+public final class Stops {
+    private static final Duration POLL = Duration.ofMillis(50);
+    private static final Duration SILENT = Duration.ofSeconds(3);
+
+    private final Supervisor supervisor;
+    private final ModuleStates states;
+    private final Map<String, Integer> orders = new ConcurrentHashMap<>();
+
+    public Stops(Supervisor supervisor, ModuleStates states) {
+        this.supervisor = supervisor;
+        this.states = states;
+    }
+
+    /** Called when somebody orders the module to stop. Commands in {@link #awaitEnd} give up. */
+    public void ordered(String module) {
+        orders.merge(module, 1, Integer::sum);
+    }
+
+    /**
+     * Waits until the module has stopped, if it is stopping. Fails when the module is ordered to
+     * stop meanwhile, because the later order counts.
+     *
+     * @param command the command that waits, to be named to the user
+     */
+    public void awaitEnd(String module, String command, Answer answer)
+            throws IOException, CommandFailed {
+        int before = orders.getOrDefault(module, 0);
+        long begun = System.nanoTime();
+        boolean told = false;
+        while (isStopping(module)) {
+            if (answer.isAbandoned()) {
+                throw new CommandFailed("nobody waits for this command any more");
+            }
+            giveWay(module, command, before);
+            if (!told && System.nanoTime() - begun > SILENT.toNanos()) {
+                told = true;
+                answer.error(
+                        "the module %1$s is still stopping: %2$s waits for it (safekit log -m %1$s)"
+                                .formatted(module, command));
+            }
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+    }
+
+    /** Lets a command wait for something else. Fails as {@link #awaitEnd} does. */
+    public void await(String module, String command, Runnable waiting) throws CommandFailed {
+        int before = orders.getOrDefault(module, 0);
+        waiting.run();
+        giveWay(module, command, before);
+    }
+
+    private void giveWay(String module, String command, int ordersBefore) throws CommandFailed {
+        if (orders.getOrDefault(module, 0) != ordersBefore) {
+            throw new CommandFailed(
+                    "%s given up: the module %s was ordered to stop meanwhile"
+                            .formatted(command, module));
+        }
+    }
+
+    /** Whether the module stops by an order, or because it has decided to. */
+    private boolean isStopping(String module) throws IOException {
+        SupervisedProcess process = supervisor.process(module);
+        if (process == null) {
+            return false;
+        }
+        if (process.isUnwanted()) {
+            return true;
+        }
+        ModuleStates.SignOfLife pulse = states.pulse(module);
+        return pulse != null && pulse.ends();
+    }
+}

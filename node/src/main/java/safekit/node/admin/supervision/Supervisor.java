@@ -1,0 +1,451 @@
+package safekit.node.admin.supervision;
+
+import static java.lang.System.Logger.Level.ERROR;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import safekit.core.mirror.Order;
+import safekit.node.admin.install.Configuration;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.warden.Cleaner;
+import safekit.node.admin.warden.StandIn;
+import safekit.node.home.Home;
+import safekit.node.home.ModuleHome;
+import safekit.node.local.CommandFailed;
+import safekit.node.order.ModuleStart;
+import safekit.node.store.Incarnations;
+
+/**
+ * Starts the module processes of this node and looks after them. It notices at once when one dies,
+ * cleans up and restarts it, with longer pauses each time. It kills processes that hang, and takes
+ * over those that an earlier safeadmin started. All decisions are made one at a time, so most
+ * methods are synchronized; questions to processes are not.
+ */
+public final class Supervisor implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(Supervisor.class.getName());
+
+    private final Home home;
+    private final Modules modules;
+    private final ModuleCalls questions;
+    private final ModuleSettings settings;
+    private final Launcher launcher;
+    private final StandIn standIn;
+    private final Cleaner cleaner;
+    private final Supplier<String> nodeName;
+    private final Map<String, SupervisedProcess> running = new TreeMap<>();
+    private final RestartPauses pauses = new RestartPauses();
+    private final StartConditions conditions = new StartConditions();
+    private final ScheduledExecutorService later =
+            Executors.newSingleThreadScheduledExecutor(
+                    Thread.ofPlatform().name("restart").daemon().factory());
+    private final Set<String> reserved = new HashSet<>();
+
+    /** Modules whose dead process is being cleaned up after. They count as running. */
+    private final Set<String> cleaning = new HashSet<>();
+
+    /** Modules that will restart when their pause is over. */
+    private final Set<String> restarting = new HashSet<>();
+
+    private boolean closing;
+
+    public Supervisor(
+            Home home,
+            Modules modules,
+            Launcher launcher,
+            StandIn standIn,
+            Cleaner cleaner,
+            Supplier<String> nodeName) {
+        this.home = home;
+        this.modules = modules;
+        this.settings = new ModuleSettings(modules, new ClusterSight(), new LifeChecks());
+        this.questions = new ModuleCalls(home, this::runs);
+        this.launcher = launcher;
+        this.standIn = standIn;
+        this.cleaner = cleaner;
+        this.nodeName = nodeName;
+    }
+
+    /**
+     * Takes over what an earlier safeadmin left: processes that run, that died or that ended. After
+     * a new start of the machine there are none. Then {@link BootStarts} decides which modules
+     * start.
+     */
+    public synchronized void adopt(boolean newBoot) throws IOException {
+        // Scripts of dead modules may take long, so the addresses of all of them go first.
+        modules.configured().stream()
+                .filter(name -> !newBoot && SupervisedProcess.leftDead(home.module(name)))
+                .forEach(cleaner::cutOff);
+        for (String name : modules.configured()) {
+            try {
+                adopt(name, newBoot);
+            } catch (IOException | RuntimeException e) {
+                LOG.log(ERROR, "the module " + name + " is not taken up", e);
+            }
+        }
+    }
+
+    private void adopt(String name, boolean newBoot) throws IOException {
+        ModuleHome module = home.module(name);
+        Files.createDirectories(module.userVar());
+        SupervisedProcess.Noted noted = SupervisedProcess.left(module);
+        if (noted != null && noted.running() != null) {
+            LOG.log(System.Logger.Level.INFO, "the module {0} runs: adopted", name);
+            watch(name, noted.running());
+        } else if (noted == null || newBoot) {
+            SupervisedProcess.forget(module);
+            standIn.begin(name, Incarnations.last(module));
+        } else {
+            // This returns at once: the scripts of the module may ask safeadmin, which does not
+            // answer yet.
+            watch(name, SupervisedProcess.dead(module, noted.incarnation()));
+        }
+    }
+
+    public synchronized boolean runs(String name) {
+        return running.containsKey(name);
+    }
+
+    public ModuleSettings settings() {
+        return settings;
+    }
+
+    /** The object that sends questions and orders to the processes of modules. */
+    public ModuleCalls questions() {
+        return questions;
+    }
+
+    /** The modules that a shutdown must stop: they run, are cleaned up after, or will restart. */
+    public synchronized List<String> running() {
+        return Stream.concat(running.keySet().stream(), restarting.stream()).distinct().toList();
+    }
+
+    /** The modules that run or restart and that nobody has ordered to stop. */
+    synchronized List<String> wanted() {
+        return running().stream()
+                .filter(
+                        name -> {
+                            SupervisedProcess process = running.get(name);
+                            return process == null || !process.isUnwanted();
+                        })
+                .toList();
+    }
+
+    /** Starts the process of a configured module. Refuses when one runs. */
+    public synchronized void start(String name, Order order) throws IOException, CommandFailed {
+        if (closing) {
+            throw new CommandFailed("safeadmin is stopping");
+        }
+        if (running.containsKey(name)) {
+            throw new CommandFailed("the module " + name + " is already running");
+        }
+        if (reserved.contains(name)) {
+            throw new CommandFailed(
+                    "another command works on the module " + name + ": wait for it");
+        }
+        ModuleHome module = modules.requiredActive(name);
+        Files.createDirectories(module.userVar());
+        conditions.require(module, modules.readable(name), order);
+        standIn.protect(name);
+        Configuration.forgetFormer(module);
+        Reserve.of(home).beforeStart();
+        long incarnation = Incarnations.next(module);
+        StandIn.Handover handover = standIn.end(name);
+        boolean started = false;
+        try {
+            launch(
+                    new ModuleStart(
+                            module,
+                            modules.id(module),
+                            nodeName.get(),
+                            incarnation,
+                            handover.diedAsPrimary(),
+                            handover.reservedNanos(),
+                            settings.failover(module),
+                            order));
+            started = true;
+        } finally {
+            if (!started) {
+                standIn.begin(name, incarnation);
+            }
+        }
+    }
+
+    /**
+     * Starts the process. When it cannot be written down or watched, it is killed, and this fails.
+     */
+    private void launch(ModuleStart start) throws IOException {
+        ModuleHome module = start.module();
+        Process child = launcher.launch(module, start.words());
+        boolean watched = false;
+        try {
+            watch(module.name(), SupervisedProcess.started(module, child, start.incarnation()));
+            watched = true;
+        } finally {
+            if (!watched) {
+                running.remove(module.name());
+                Process _ = child.destroyForcibly().onExit().join();
+            }
+        }
+    }
+
+    /**
+     * Called when the configuration of a stopped module has changed.
+     *
+     * @param configured false when it has none any more
+     */
+    public synchronized void configurationChanged(String name, boolean configured)
+            throws IOException {
+        standIn.end(name);
+        if (configured) {
+            standIn.begin(name, Incarnations.last(home.module(name)));
+        }
+    }
+
+    /**
+     * Whether no process is left that could be ordered to stop: none runs, or the last one is dead
+     * and cleaned up after. Then the module does not restart either.
+     */
+    public synchronized boolean isStopped(String name) throws IOException {
+        SupervisedProcess process = running.get(name);
+        if (process == null) {
+            if (restarting.remove(name)) {
+                SupervisedProcess.forget(home.module(name));
+            }
+            return true;
+        }
+        if (cleaning.contains(name)) {
+            process.endsForGood(true);
+            return true;
+        }
+        return false;
+    }
+
+    /** Kills the script that cleans up after the module, if one runs. */
+    public synchronized void hurry(String name) {
+        if (cleaning.contains(name)) {
+            cleaner.cutOff(name);
+        }
+    }
+
+    /**
+     * Called when another cluster is in effect. Those who stand in for modules change to it.
+     *
+     * @param applied false when there is no cluster any more
+     */
+    public synchronized void clusterChanged(boolean applied) throws IOException {
+        for (String name : modules.configured()) {
+            if (running.containsKey(name) || reserved.contains(name)) {
+                continue;
+            }
+            if (applied) {
+                standIn.begin(name, Incarnations.last(home.module(name)));
+            } else {
+                standIn.end(name);
+            }
+        }
+    }
+
+    /** The process that runs for this module; null when none does. */
+    public synchronized @Nullable SupervisedProcess process(String name) {
+        return running.get(name);
+    }
+
+    /** Kills the process of a module and cleans up. The module does not restart. */
+    public void killForGood(String name) {
+        SupervisedProcess process = process(name);
+        if (process != null) {
+            process.endsForGood(true);
+            kill(name, process);
+        }
+    }
+
+    private void kill(String name, SupervisedProcess process) {
+        process.kill(() -> cleaner.cutOff(name));
+    }
+
+    /** Does the work while no process of the module runs or starts. Refuses when one runs. */
+    public void whileStopped(String name, ExclusiveWork work) throws IOException, CommandFailed {
+        whileNoneStarts(
+                name,
+                () -> {
+                    if (runs(name)) {
+                        throw RunningModule.refusal(name, "is running");
+                    }
+                    work.run();
+                });
+    }
+
+    /** Does the work while no process of the module starts. One that runs may end meanwhile. */
+    public void whileNoneStarts(String name, ExclusiveWork work) throws IOException, CommandFailed {
+        synchronized (this) {
+            if (!reserved.add(name)) {
+                throw new CommandFailed(
+                        "another command works on the module " + name + ": wait for it");
+            }
+        }
+        try {
+            work.run();
+        } finally {
+            synchronized (this) {
+                reserved.remove(name);
+            }
+        }
+    }
+
+    private void watch(String name, SupervisedProcess process) throws IOException {
+        var watcher =
+                new LifeCheck.Watcher() {
+                    @Override
+                    public void lives(boolean stops) {
+                        process.saysThatItStops(stops);
+                    }
+
+                    @Override
+                    public void isSilent(long millis, Duration timeout) {
+                        process.hung(millis, timeout);
+                        kill(name, process);
+                    }
+
+                    @Override
+                    public boolean startAdvanced() {
+                        return process.startAdvanced();
+                    }
+
+                    @Override
+                    public void startHangs(long millis) {
+                        process.startHung(millis);
+                        kill(name, process);
+                    }
+                };
+        LifeCheck check = settings.lifeChecks().begin(home.module(name), settings, watcher);
+        running.put(name, process);
+        Thread.ofPlatform()
+                .name("end of " + name)
+                .daemon()
+                .start(
+                        () -> {
+                            int code = process.awaitEnd();
+                            settings.lifeChecks().end(name, check);
+                            endedAsync(name, process, code);
+                        });
+    }
+
+    /**
+     * Cleans up after a process and then notes its end. The scripts for that may take minutes.
+     * Meanwhile the module still counts as running, and commands for other modules are answered.
+     */
+    private void endedAsync(String name, SupervisedProcess process, int code) {
+        if (code == SupervisedProcess.HELD && otherIsWatched(name, process)) {
+            return;
+        }
+        try {
+            if (isDead(name, process, code)) {
+                clean(name, process.death(code));
+            }
+        } finally {
+            gone(name, process, code);
+        }
+    }
+
+    private synchronized void gone(String name, SupervisedProcess process, int code) {
+        if (running.get(name) != process) {
+            return;
+        }
+        running.remove(name);
+        cleaning.remove(name);
+        int kind = process.isUnwanted() ? SupervisedProcess.BY_FORCE : code;
+        try {
+            ended(name, process.incarnation(), kind, process.since());
+        } catch (IOException | RuntimeException e) {
+            LOG.log(ERROR, "the end of the module " + name, e);
+        }
+    }
+
+    /** Watches the process that runs already, when a new one ended because it found that one. */
+    private synchronized boolean otherIsWatched(String name, SupervisedProcess process) {
+        try {
+            SupervisedProcess.Noted other = SupervisedProcess.holder(home.module(name));
+            if (other == null || other.running() == null || running.get(name) != process) {
+                return false;
+            }
+            LOG.log(ERROR, "another process of the module {0} runs: adopted", name);
+            watch(name, other.running());
+            other.running().note();
+            return true;
+        } catch (IOException e) {
+            LOG.log(ERROR, "the lock of the module " + name, e);
+            return false;
+        }
+    }
+
+    private synchronized boolean isDead(String name, SupervisedProcess process, int code) {
+        boolean ours = running.get(name) == process;
+        boolean dead = ours && (code != SupervisedProcess.IN_ORDER || process.isForced());
+        if (dead) {
+            cleaning.add(name);
+        }
+        return dead;
+    }
+
+    private void clean(String name, List<String> death) {
+        LOG.log(System.Logger.Level.WARNING, "module {0}: {1}", name, String.join(": ", death));
+        try {
+            cleaner.clean(name, death);
+        } catch (RuntimeException e) {
+            LOG.log(ERROR, "module " + name + " is not cleaned up", e);
+        }
+    }
+
+    private void ended(String name, long incarnation, int code, Instant since) throws IOException {
+        try {
+            standIn.begin(name, incarnation);
+        } catch (RuntimeException e) {
+            LOG.log(ERROR, "nobody stands in for the module " + name, e);
+        }
+        if (code == SupervisedProcess.IN_ORDER || code == SupervisedProcess.BY_FORCE) {
+            SupervisedProcess.forget(home.module(name));
+            pauses.forget(name);
+            restarting.remove(name);
+        } else if (!closing) {
+            restartIn(pauses.next(name, since), name);
+        }
+    }
+
+    private void restartIn(Duration pause, String name) {
+        restarting.add(name);
+        Future<?> _ = later.schedule(() -> restart(name), pause.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private synchronized void restart(String name) {
+        try {
+            boolean wanted = restarting.remove(name);
+            if (wanted && !runs(name) && modules.isConfigured(name) && !closing) {
+                start(name, Order.AUTOMATIC);
+            }
+        } catch (IOException | CommandFailed | RuntimeException e) {
+            LOG.log(ERROR, "module {0} does not restart: {1}", name, e);
+            restartIn(pauses.next(name, Instant.now()), name);
+        }
+    }
+
+    /** Starts no process any more. Those that run go on. */
+    @Override
+    public synchronized void close() {
+        closing = true;
+        later.shutdownNow();
+    }
+}

@@ -1,0 +1,71 @@
+package safekit.node.admin.supervision;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.message.Message;
+import safekit.core.status.ReportedProblem;
+import safekit.core.volume.WrongVolume;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.volume.Volumes;
+import safekit.node.admin.warden.StandIn;
+import safekit.node.home.Home;
+import safekit.node.problem.ProblemBoard;
+import safekit.node.store.ModuleLog;
+
+/**
+ * Reports stopped modules whose data volume is missing, and has the volume write-protected once it
+ * is mounted. Used by one thread.
+ */
+public final class VolumeWatch implements ProblemBoard.Source {
+    private final Home home;
+    private final Modules modules;
+    private final Supervisor supervisor;
+    private final BootStarts bootStarts;
+    private final StandIn standIn;
+    private final Map<String, List<WrongVolume>> last = new TreeMap<>();
+
+    public VolumeWatch(
+            Home home,
+            Modules modules,
+            Supervisor supervisor,
+            BootStarts bootStarts,
+            StandIn standIn) {
+        this.home = home;
+        this.modules = modules;
+        this.supervisor = supervisor;
+        this.bootStarts = bootStarts;
+        this.standIn = standIn;
+    }
+
+    @Override
+    public List<ReportedProblem> find() throws IOException {
+        var problems = new ArrayList<ReportedProblem>();
+        for (String name : modules.configured()) {
+            ModuleConfig config = supervisor.runs(name) ? null : modules.readable(name);
+            List<WrongVolume> wrong =
+                    config == null ? List.of() : Volumes.inspect(home.module(name), config).wrong();
+            if (!wrong.equals(last.getOrDefault(name, List.of()))) {
+                last.put(name, wrong);
+                log(name, wrong);
+                standIn.protect(name);
+            }
+            for (WrongVolume volume : wrong) {
+                boolean pending = bootStarts.awaits(name) || supervisor.running().contains(name);
+                problems.add(volume.problem(name, pending));
+            }
+        }
+        return problems;
+    }
+
+    private void log(String module, List<WrongVolume> wrong) {
+        for (WrongVolume volume : wrong) {
+            try (var log = new ModuleLog(home.module(module).log())) {
+                log.write(Message.PRINT_EVENT.line(volume.explanation()).from("safeadmin"), 0);
+            }
+        }
+    }
+}

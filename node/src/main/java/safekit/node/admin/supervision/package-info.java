@@ -1,0 +1,18 @@
+/**
+ * How safeadmin looks after the module processes of this node.
+ *
+ * <ul>
+ *   <li>{@link safekit.node.admin.supervision.Supervisor}: starts, watches, restarts and adopts
+ *       them; {@link safekit.node.admin.supervision.SupervisedProcess}: one of them; {@link
+ *       safekit.node.admin.supervision.Launcher}: how it is started.
+ *   <li>{@code LifeCheck}: notices when one hangs; {@code RestartPauses}: when a dead one starts
+ *       again.
+ *   <li>{@link safekit.node.admin.supervision.ModuleCalls}, {@link
+ *       safekit.node.admin.supervision.ModuleStates}: what they are asked.
+ *   <li>{@link safekit.node.admin.supervision.BootStarts}: which start with the machine.
+ * </ul>
+ *
+ * Invariant: at most one process per module runs, and {@link safekit.node.admin.warden.StandIn}
+ * speaks for a module exactly while none does.
+ */
+package safekit.node.admin.supervision;

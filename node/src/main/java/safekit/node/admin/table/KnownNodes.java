@@ -1,0 +1,108 @@
+package safekit.node.admin.table;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import safekit.core.compare.Difference;
+import safekit.core.compare.Differences;
+import safekit.core.farm.MemberTable;
+import safekit.node.cluster.ClusterCommands;
+import safekit.node.cluster.ClusterMembers;
+import safekit.node.home.Home;
+import safekit.node.home.ModuleHome;
+import safekit.node.local.CommandFailed;
+import safekit.node.setup.KeptPair;
+
+/**
+ * Collects from this node and from all that are heard the table of their modules, and finds where
+ * the nodes differ.
+ */
+public final class KnownNodes {
+    private final ClusterCommands cluster;
+    private final ClusterMembers members;
+    private final Own own;
+    private final Path modules;
+
+    /** Gives the table of this node. */
+    @FunctionalInterface
+    public interface Own {
+        /** The table; it lists no modules when none is configured. */
+        MemberTable table() throws IOException, CommandFailed;
+    }
+
+    public KnownNodes(Home home, ClusterCommands cluster, ClusterMembers members, Own own) {
+        this.cluster = cluster;
+        this.members = members;
+        this.own = own;
+        modules = home.safe().resolve("modules");
+    }
+
+    /**
+     * The tables of this node and of all nodes that are heard, in the order of cluster.xml. Fails
+     * without a cluster.
+     */
+    public List<MemberTable> tables() throws IOException, CommandFailed {
+        List<String> order = cluster.required().config().nodes();
+        List<MemberTable> tables = new ArrayList<>();
+        tables.add(own.table());
+        tables.addAll(members.others());
+        tables.sort(Comparator.comparingInt(table -> order.indexOf(table.confinfo().node())));
+        return tables;
+    }
+
+    /**
+     * The nodes of a module: the pair of a mirror, else those that report it and those that are
+     * unreachable and so may have it.
+     */
+    public List<String> of(ModuleHome module) throws IOException, CommandFailed {
+        List<String> pair = KeptPair.read(module).nodes();
+        if (!pair.isEmpty()) {
+            return pair;
+        }
+        var all = new ArrayList<>(cluster.required().config().nodes());
+        for (MemberTable table : tables()) {
+            if (table.modules().stream().noneMatch(each -> each.name().equals(module.name()))) {
+                all.remove(table.confinfo().node());
+            }
+        }
+        return all;
+    }
+
+    /**
+     * The ids of modules that are configured on other nodes. When these nodes have different ids
+     * for a module and one of them is the id here, that one is returned.
+     */
+    public Map<String, Integer> configuredElsewhere(Map<String, Integer> here) {
+        var ids = new TreeMap<String, Integer>();
+        for (MemberTable table : members.others()) {
+            for (MemberTable.Module module : table.modules()) {
+                Integer own = here.get(module.name());
+                if (own != null && own == module.id()) {
+                    ids.put(module.name(), own);
+                } else {
+                    ids.putIfAbsent(module.name(), module.id());
+                }
+            }
+        }
+        return ids;
+    }
+
+    /** The other nodes that are not heard, each with the reason as far as it is known. */
+    public Map<String, String> silent() {
+        return members.silent();
+    }
+
+    /** What should be the same on all nodes and is not. Fails without a cluster. */
+    public List<Difference> differences() throws IOException, CommandFailed {
+        return Differences.between(tables(), modules.toString());
+    }
+
+    /** What should be the same for this module on all nodes and is not. */
+    public List<Difference> differences(String module) throws IOException, CommandFailed {
+        return Differences.of(module, tables(), modules.toString());
+    }
+}

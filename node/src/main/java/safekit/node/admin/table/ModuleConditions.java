@@ -1,0 +1,177 @@
+package safekit.node.admin.table;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import safekit.core.base.DisplayState;
+import safekit.core.base.ModuleState;
+import safekit.core.base.Substate;
+import safekit.core.generation.Tuple;
+import safekit.core.status.Condition;
+import safekit.core.status.ReportedProblem;
+import safekit.core.why.Ending;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.supervision.ClusterSight;
+import safekit.node.admin.supervision.Endings;
+import safekit.node.admin.supervision.StartMark;
+import safekit.node.home.Home;
+import safekit.node.home.ModuleHome;
+import safekit.node.problem.ProblemBoard;
+import safekit.node.store.TupleFile;
+
+/**
+ * Collects the {@link Condition} (state, quality of the data, how it ended) of each configured
+ * module of this node, so that {@code safekit status} can show it on all nodes. A running module
+ * tells its condition with each sign of life. That of a stopped one is read from the disk.
+ * Thread-safe.
+ */
+public final class ModuleConditions {
+    private static final System.Logger LOG = System.getLogger(ModuleConditions.class.getName());
+    private static final Condition BEGINS =
+            Condition.running(
+                    new DisplayState(ModuleState.WAIT, Substate.Transient),
+                    Condition.Copy.NONE,
+                    -1,
+                    "");
+
+    private final Home home;
+    private final Modules modules;
+    private final ClusterSight sight;
+    private final BiConsumer<Map<String, String>, List<ReportedProblem>> told;
+    private final Endings endings;
+    private final ProblemBoard board;
+
+    /**
+     * The conditions of stopped modules. They are read again when a module has ended or was
+     * configured.
+     */
+    private final Map<String, Condition> stopped = new TreeMap<>();
+
+    public ModuleConditions(
+            Home home,
+            Modules modules,
+            ClusterSight sight,
+            BiConsumer<Map<String, String>, List<ReportedProblem>> told,
+            Endings endings,
+            ProblemBoard board) {
+        this.board = board;
+        this.home = home;
+        this.modules = modules;
+        this.sight = sight;
+        this.told = told;
+        this.endings = endings;
+    }
+
+    /** Tells the other nodes the present conditions. */
+    public synchronized void tell() {
+        var words = new TreeMap<String, String>();
+        Map<String, String> running = sight.conditions();
+        now(running).forEach((module, each) -> words.put(module, each.print()));
+        told.accept(words, problems(running));
+    }
+
+    /** Looks for problems again and tells the other nodes, after a module's process has changed. */
+    public void moduleChanged() {
+        board.refreshSoon();
+        tell();
+    }
+
+    /** What stands in for the answer of a process that has not answered in time. */
+    public String unanswered(String module) {
+        return sight.unanswered(module);
+    }
+
+    /** Looks for problems now, and waits a limited time for the result. */
+    public void refreshProblems() {
+        board.refresh();
+    }
+
+    /**
+     * The open problems of safeadmin and of the module processes.
+     *
+     * @param running what the processes say, as in {@link ClusterSight#conditions}
+     */
+    public List<ReportedProblem> problems(Map<String, String> running) {
+        var all = new ArrayList<>(board.all());
+        for (String lines : new TreeMap<>(running).values()) {
+            all.addAll(ReportedProblem.parseAll(lines.lines().skip(1).toList()));
+        }
+        return all;
+    }
+
+    /**
+     * Reads the conditions of stopped modules anew and tells the other nodes, after modules were
+     * configured.
+     */
+    public synchronized void tellAnew() {
+        stopped.clear();
+        tell();
+    }
+
+    /**
+     * The conditions of all configured modules.
+     *
+     * @param running what the processes say, as in {@link ClusterSight#conditions}
+     */
+    public synchronized Map<String, Condition> now(Map<String, String> running) {
+        var all = new TreeMap<String, Condition>();
+        try {
+            for (String module : modules.configured()) {
+                all.put(module, of(module, running.getOrDefault(module, "")));
+            }
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.ERROR, "the modules cannot be listed: {0}", e);
+        }
+        return all;
+    }
+
+    private Condition of(String module, String words) {
+        if (sight.runs(module)) {
+            stopped.remove(module);
+            Condition said = Condition.parse(words.lines().findFirst().orElse(""));
+            return said == null ? BEGINS : said;
+        }
+        String refusal = sight.startRefusal(module);
+        if (refusal != null) {
+            return Condition.startRefused(copy(home.module(module)), refusal);
+        }
+        Condition known = stopped.get(module);
+        if (known != null
+                && known.end() == Condition.End.BY_ITSELF
+                && !StartMark.of(home.module(module)).isSet()) {
+            stopped.remove(module); // An administrator has confirmed the end with a stop.
+        }
+        return stopped.computeIfAbsent(module, this::ended);
+    }
+
+    private Condition ended(String module) {
+        ModuleHome place = home.module(module);
+        Ending ending = endings.of(module);
+        if (ending.shutdown()) {
+            return Condition.shutDown(copy(place));
+        }
+        Condition.End end =
+                !Files.exists(place.log())
+                        ? Condition.End.NEVER_RAN
+                        : ending.ordered() || !StartMark.of(place).isSet()
+                                ? Condition.End.ORDERED
+                                : Condition.End.BY_ITSELF;
+        return Condition.stopped(copy(place), end, ending.ordered() ? "" : ending.reason());
+    }
+
+    private static Condition.Copy copy(ModuleHome module) {
+        try {
+            if (!Files.exists(module.tupleSlots())) {
+                return Condition.Copy.NEW;
+            }
+            Tuple tuple = TupleFile.read(module.tupleSlots());
+            return tuple.directories() == 0 ? Condition.Copy.NONE : Condition.copy(tuple, false);
+        } catch (IOException damaged) {
+            return Condition.Copy.MIXED;
+        }
+    }
+}

@@ -1,7 +1,0 @@
-/**
- * Connects the daemons of a cluster, so that one command acts on several nodes. {@link
- * safekit.node.link.LinkServer} answers the other daemons, {@link safekit.node.link.OtherNodes}
- * reaches them, and {@link safekit.node.link.LinkConnection} is one end of a connection
- * (docs/protocol/orders.md).
- */
-package safekit.node.link;

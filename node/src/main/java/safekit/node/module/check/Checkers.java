@@ -1,0 +1,238 @@
+package safekit.node.module.check;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import safekit.core.checker.Replacement;
+import safekit.core.checker.Restarts;
+import safekit.core.checker.Windows;
+import safekit.core.config.module.checker.Checker;
+import safekit.core.failover.Resources;
+
+/**
+ * Runs the checkers of one module (docs/manual/checkers.md), each on a thread of its own. Its
+ * methods are called by the thread that decides for the module, and the results are told on the
+ * same thread.
+ */
+public final class Checkers implements AutoCloseable {
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
+
+    private final Results results;
+    private final Executor deciding;
+    private final String application;
+    private final Programs programs;
+    private final List<Entry> entries = new ArrayList<>();
+
+    /**
+     * Checkers that were removed from the configuration and may need time to end, by their
+     * resources.
+     */
+    private final Map<String, CheckerTask> ended = new HashMap<>();
+
+    private Windows windows = Windows.CLOSED;
+
+    /** Is told what the checkers find. */
+    public interface Results {
+        /** The checker gives its resource this value: init, up or down. */
+        void set(String resource, String value, String checker);
+
+        /** Tells why the resource is down. This comes before {@link #set}, each time. */
+        default void downBecause(String resource, String why) {}
+
+        /** No checker sets this resource any more. */
+        void remove(String resource);
+    }
+
+    /** A checker, the window in which it runs, and the start that another module told last. */
+    private static final class Entry {
+        private final Checker checker;
+        private final CheckerTask task;
+        private long window;
+        private Restarts restarts = Restarts.NONE;
+
+        Entry(Checker checker, CheckerTask task) {
+            this.checker = checker;
+            this.task = task;
+        }
+    }
+
+    /**
+     * Begins no checker before a window opens.
+     *
+     * @param application the class that is active while the application runs: prim, or both
+     * @param deciding runs tasks on the thread that decides
+     */
+    public Checkers(
+            List<Checker> checkers,
+            String application,
+            Programs programs,
+            Results results,
+            Executor deciding) {
+        this.application = application;
+        this.programs = programs;
+        this.results = results;
+        this.deciding = deciding;
+        checkers.forEach(this::add);
+    }
+
+    /**
+     * Takes another configuration. Checkers that did not change go on. New ones have the value
+     * init, and begin with the next {@link #show}.
+     */
+    public void reconfigure(List<Checker> next) {
+        var present = entries.stream().map(entry -> entry.checker).toList();
+        var change = Replacement.of(present, next);
+        change.ended().forEach(this::end);
+        for (Checker each : change.begun()) {
+            add(each);
+            set(each, Resources.INIT);
+        }
+        change.ended().stream()
+                .map(Checker::resource)
+                .filter(resource -> !isOwned(resource))
+                .forEach(results::remove);
+    }
+
+    private void add(Checker checker) {
+        entries.add(new Entry(checker, task(checker)));
+    }
+
+    private void end(Checker checker) {
+        Entry entry =
+                entries.stream()
+                        .filter(each -> each.checker.equals(checker))
+                        .findFirst()
+                        .orElseThrow();
+        entries.remove(entry);
+        entry.task.end();
+        if (checker instanceof Checker.Custom) {
+            ended.put(checker.resource(), entry.task);
+        }
+    }
+
+    private boolean isOwned(String resource) {
+        return entries.stream().anyMatch(entry -> entry.checker.resource().equals(resource));
+    }
+
+    private CheckerTask task(Checker checker) {
+        return switch (checker) {
+            case Checker.Tcp tcp -> repeated(tcp, tcp.to().interval(), new TcpProbe(tcp.to()));
+            case Checker.Ping ping ->
+                    repeated(ping, ping.to().interval(), new PingProbe(ping.to()));
+            case Checker.Intf intf ->
+                    repeated(intf, INTERVAL, InterfaceProbes.link(new Host(intf.localAddress())));
+            case Checker.Ip ip ->
+                    repeated(ip, ip.interval(), InterfaceProbes.address(new Host(ip.address())));
+            case Checker.Module module ->
+                    repeated(
+                            module,
+                            module.to().interval(),
+                            new ModuleProbe(module, new Authorities(programs.authorities())));
+            case Checker.Splitbrain witness ->
+                    repeated(witness, INTERVAL, new Witnesses(witness.witnesses()));
+            case Checker.Custom custom ->
+                    new CustomProgram(
+                            custom,
+                            programs,
+                            (window, byItself) ->
+                                    deciding.execute(() -> gone(custom, window, byItself)),
+                            ended.remove(custom.resource()));
+        };
+    }
+
+    private CheckerTask repeated(Checker checker, Duration interval, Probe probe) {
+        return new RepeatedProbe(
+                checker.resource(),
+                interval,
+                probe,
+                (window, answer) -> deciding.execute(() -> came(checker, window, answer)));
+    }
+
+    /**
+     * Is told which windows are open now.
+     *
+     * @param on false after {@code safekit checker off}: then all windows are closed
+     */
+    public void show(Windows now, boolean on) {
+        boolean begun = now.number(application) != windows.number(application);
+        windows = now;
+        for (Entry entry : entries) {
+            long window = on ? now.number(entry.checker.when().word()) : 0;
+            if (window != entry.window) {
+                entry.window = window;
+                set(entry.checker, Resources.INIT);
+                entry.task.window(window);
+            } else if (begun && entry.checker instanceof Checker.Module) {
+                // The start that is told now is the one that the application begins with.
+                entry.task.window(window);
+            }
+        }
+    }
+
+    /** The resources of the checkers that run now. */
+    public List<String> activeResources() {
+        return entries.stream()
+                .filter(entry -> entry.window != 0)
+                .map(entry -> entry.checker.resource())
+                .toList();
+    }
+
+    /** Whether another module was restarted and this one must follow. Each restart is told once. */
+    public boolean takeRestart(boolean ready) {
+        for (Entry entry : entries) {
+            if (entry.restarts.isDue(windows.number(application), ready)) {
+                entry.restarts = entry.restarts.acted();
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Sets the checker's resource by a probe's answer, unless the window in which the probe asked
+     * is over.
+     */
+    private void came(Checker checker, long window, Probe.Answer answer) {
+        for (Entry entry : entries) {
+            if (entry.checker.equals(checker) && entry.window == window) {
+                if (!answer.good()) {
+                    results.downBecause(checker.resource(), answer.why());
+                }
+                set(checker, answer.good() ? Resources.UP : Resources.DOWN);
+                if (answer.good()) {
+                    long runs = windows.number(application);
+                    entry.restarts = entry.restarts.answered(runs, answer.epoch());
+                }
+            }
+        }
+    }
+
+    /**
+     * Updates the resource of a custom checker whose program has ended. The program may have set it
+     * until then.
+     */
+    private void gone(Checker custom, long window, boolean byItself) {
+        if (!isOwned(custom.resource())) {
+            results.remove(custom.resource());
+        } else if (byItself) {
+            came(custom, window, Probe.DOWN);
+        } else {
+            set(custom, Resources.INIT);
+        }
+    }
+
+    private void set(Checker checker, String value) {
+        results.set(checker.resource(), value, checker.tag() + "check");
+    }
+
+    /** Ends all programs and threads. Waits for the programs, for some seconds at most. */
+    @Override
+    public void close() {
+        entries.forEach(entry -> entry.task.window(0));
+        entries.forEach(entry -> entry.task.close());
+        ended.values().forEach(CheckerTask::close);
+    }
+}

@@ -1,0 +1,156 @@
+package safekit.node.module.check;
+
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import safekit.core.config.module.checker.Checker;
+import safekit.core.message.Message;
+import safekit.linux.process.RunningScript;
+import safekit.linux.process.ScriptEnd;
+import safekit.linux.process.ScriptRunner;
+
+/**
+ * Runs the program of a custom checker: it starts once in each window, and at the end of the window
+ * it is killed with all processes that it started. It never runs twice at the same time.
+ * Thread-safe.
+ */
+final class CustomProgram implements CheckerTask {
+    private static final long TO_DIE_MILLIS = TimeUnit.SECONDS.toMillis(5);
+
+    private final Checker.Custom checker;
+    private final Programs programs;
+    private final Gone gone;
+    private @Nullable CheckerTask before;
+    private @Nullable Thread thread;
+    private long window;
+    private @Nullable ScriptEnd end;
+    private boolean closed;
+
+    /** Is told when the program of a window has ended, before the next one starts. */
+    interface Gone {
+        /**
+         * @param byItself whether it ended while its window was open, or could not be started
+         */
+        void ended(long window, boolean byItself);
+    }
+
+    /**
+     * @param before the checker that had the resource until now; it must be gone before the program
+     *     starts
+     */
+    CustomProgram(
+            Checker.Custom checker, Programs programs, Gone gone, @Nullable CheckerTask before) {
+        this.before = before;
+        this.checker = checker;
+        this.programs = programs;
+        this.gone = gone;
+    }
+
+    @Override
+    public synchronized void window(long number) {
+        window = number;
+        if (number != 0 && thread == null && !closed) {
+            thread = Thread.ofPlatform().daemon().name(checker.resource()).start(this::run);
+        }
+        notifyAll();
+    }
+
+    @Override
+    public synchronized void end() {
+        closed = true;
+        window = 0;
+        notifyAll();
+    }
+
+    /**
+     * Waits for the end of the program. The id of one that cannot be killed stays noted, so that
+     * safeadmin ends it later.
+     */
+    @Override
+    public void close() {
+        end();
+        Thread last;
+        synchronized (this) {
+            last = thread;
+        }
+        try {
+            if (last != null) {
+                last.join(TO_DIE_MILLIS);
+            }
+        } catch (InterruptedException ended) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void run() {
+        if (before != null) {
+            before.close();
+            before = null;
+        }
+        try {
+            for (long in = awaitAnother(0); in != 0; in = awaitAnother(in)) {
+                runIn(in);
+            }
+        } catch (InterruptedException ended) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Waits for an open window other than {@code than}; 0 when the checker was closed. */
+    private synchronized long awaitAnother(long than) throws InterruptedException {
+        while (!closed && (window == 0 || window == than)) {
+            wait();
+        }
+        return closed ? 0 : window;
+    }
+
+    private void runIn(long in) throws InterruptedException {
+        RunningScript running =
+                ScriptRunner.start(
+                        programs.script(checker),
+                        leader -> programs.leads(checker.resource(), leader),
+                        this::ended);
+        boolean byItself = awaitEndOrClosing(in);
+        if (!byItself) {
+            running.kill();
+        }
+        ScriptEnd how = awaitEnd();
+        running.killRest();
+        programs.leads(checker.resource(), 0);
+        if (byItself) {
+            programs.log(Message.CHECKER_ENDED.line(checker.exec(), checker.resource(), text(how)));
+        } else if (how.equals(new ScriptEnd.Killed(true))) {
+            programs.log(Message.CHECKER_KILLED.line(checker.exec(), checker.resource()));
+        }
+        gone.ended(in, byItself);
+    }
+
+    private synchronized void ended(ScriptEnd how) {
+        end = how;
+        notifyAll();
+    }
+
+    /** Waits until the program or its window ends. Returns whether the program was first. */
+    private synchronized boolean awaitEndOrClosing(long in) throws InterruptedException {
+        while (end == null && window == in) {
+            wait();
+        }
+        return end != null && window == in;
+    }
+
+    private synchronized ScriptEnd awaitEnd() throws InterruptedException {
+        while (end == null) {
+            wait();
+        }
+        ScriptEnd how = end;
+        end = null;
+        return how;
+    }
+
+    private static String text(ScriptEnd end) {
+        return switch (end) {
+            case ScriptEnd.Exited(int code) -> "exit code " + code;
+            case ScriptEnd.NotStarted(String reason) -> reason;
+            case ScriptEnd.TimedOut _, ScriptEnd.Killed _ -> "killed";
+        };
+    }
+}

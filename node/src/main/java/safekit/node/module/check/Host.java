@@ -1,0 +1,84 @@
+package safekit.node.module.check;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import safekit.core.config.HostAddress;
+
+/**
+ * The address of a checker's host. Its name is looked up each time, on a thread of its own, because
+ * the name service may hang for longer than the checker may wait. While the name service fails, the
+ * last known address is used, because the host itself may be well. Thread-safe.
+ */
+final class Host {
+    private final HostAddress host;
+    private final Lookup lookup;
+    private @Nullable CompletableFuture<InetAddress> asked;
+    private volatile @Nullable InetAddress last;
+
+    interface Lookup {
+        InetAddress find(String name) throws UnknownHostException;
+    }
+
+    Host(HostAddress host) {
+        this(host, InetAddress::getByName);
+    }
+
+    Host(HostAddress host, Lookup lookup) {
+        this.host = host;
+        this.lookup = lookup;
+    }
+
+    /** The present address. Waits for the name service up to the limit. */
+    InetAddress address(Duration limit) throws IOException {
+        if (host.literal() != null) {
+            return InetAddress.getByName(host.host());
+        }
+        try {
+            last = asked().get(limit.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException | TimeoutException useTheLast) {
+            return known();
+        } catch (InterruptedException ended) {
+            Thread.currentThread().interrupt();
+        }
+        return known();
+    }
+
+    private InetAddress known() throws UnknownHostException {
+        InetAddress address = last;
+        if (address == null) {
+            throw new UnknownHostException(host.host());
+        }
+        return address;
+    }
+
+    /** Asks the name service, unless an earlier question is still open. */
+    private synchronized CompletableFuture<InetAddress> asked() {
+        if (asked == null || asked.isDone()) {
+            asked = ask();
+        }
+        return asked;
+    }
+
+    private CompletableFuture<InetAddress> ask() {
+        var answer = new CompletableFuture<InetAddress>();
+        Thread.ofPlatform()
+                .daemon()
+                .name("lookup " + host.host())
+                .start(
+                        () -> {
+                            try {
+                                answer.complete(lookup.find(host.host()));
+                            } catch (UnknownHostException unknown) {
+                                answer.completeExceptionally(unknown);
+                            }
+                        });
+        return answer;
+    }
+}

@@ -1,0 +1,46 @@
+package safekit.node.module.check;
+
+import java.net.InetAddress;
+import java.time.Duration;
+import safekit.linux.net.Interface;
+import safekit.linux.net.Interfaces;
+
+/** Probes that ask this machine's kernel about its own interfaces and addresses. */
+final class InterfaceProbes {
+    private static final Duration FOR_NAME = Duration.ofSeconds(5);
+
+    private InterfaceProbes() {}
+
+    /**
+     * Whether the interface with this address is up and its cable is connected. When an
+     * administrator gives the server another address in the same network, this still works.
+     */
+    static Probe link(Host owner) {
+        return () -> {
+            InetAddress address = owner.address(FOR_NAME);
+            Interfaces now = Interfaces.read();
+            Interface owning = now.owning(address);
+            Interface link = owning == null ? now.containing(address) : owning;
+            if (link == null) {
+                return missing(address);
+            }
+            return link.linkUp()
+                    ? Probe.UP
+                    : Probe.Answer.down(
+                            "the link of %s is down: cable, switch or ip link set"
+                                    .formatted(link.name()));
+        };
+    }
+
+    /** Whether one of the interfaces has the address. */
+    static Probe address(Host host) {
+        return () -> {
+            InetAddress address = host.address(FOR_NAME);
+            return Interfaces.read().owning(address) == null ? missing(address) : Probe.UP;
+        };
+    }
+
+    private static Probe.Answer missing(InetAddress address) {
+        return Probe.Answer.down("this node has no address " + address.getHostAddress());
+    }
+}

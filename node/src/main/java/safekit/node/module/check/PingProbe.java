@@ -1,0 +1,34 @@
+package safekit.node.module.check;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.time.Duration;
+import safekit.core.config.module.checker.Checker;
+import safekit.linux.net.Echo;
+
+/** Finds out whether a host answers a ping (ICMP echo). */
+final class PingProbe implements Probe {
+    private final Host host;
+    private final Checker.Target to;
+
+    PingProbe(Checker.Target to) {
+        this.to = to;
+        host = new Host(to.address());
+    }
+
+    @Override
+    public Answer ask() throws IOException {
+        Limit limit = Limit.in(to.timeout());
+        InetAddress address = host.address(TcpProbe.forName(to));
+        return answer(Echo.answers(address, Duration.ofMillis(limit.millis())));
+    }
+
+    /** Returns up when the host has answered the ping, else down with the reason. */
+    Answer answer(boolean echoed) {
+        return echoed
+                ? UP
+                : Answer.down(
+                        "%s answers no ping within %d ms"
+                                .formatted(to.address().host(), to.timeout().toMillis()));
+    }
+}

@@ -1,0 +1,9 @@
+package safekit.node.module.replication;
+
+/** Questions about the replicated data whose answers take time. */
+public enum DataQuestion {
+    /** Does the data of the secondary differ from that of the primary? */
+    RFSVERIFY,
+    /** How much has changed since the secondary stopped? */
+    RFSDIFF
+}

@@ -1,0 +1,448 @@
+package safekit.node.module.replication;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import safekit.core.base.Check;
+import safekit.core.config.module.replication.Rfs;
+import safekit.core.generation.Meeting;
+import safekit.core.generation.Overwriting;
+import safekit.core.generation.Tuple;
+import safekit.core.message.Message;
+import safekit.core.mirror.Control;
+import safekit.core.mirror.Effect;
+import safekit.core.mirror.Event;
+import safekit.core.wire.Signal;
+import safekit.linux.clock.BootClock;
+import safekit.linux.fuse.FuseOptions;
+import safekit.linux.mount.Fence;
+import safekit.linux.process.OpenPaths;
+import safekit.linux.process.ProcessEntry;
+import safekit.node.module.report.Journal;
+import safekit.node.setup.ModuleSetup;
+import safekit.replication.DiskProbe;
+import safekit.replication.ReplicatedDirectories;
+import safekit.replication.ReplicationEngine;
+import safekit.replication.quarantine.Quarantines;
+import safekit.replication.settings.CopyProgress;
+import safekit.replication.settings.Figures;
+import safekit.replication.settings.ReplicationSettings;
+import safekit.replication.settings.Report;
+
+/**
+ * Replicates the directories of a mirror. It connects the module with the part {@code replication}.
+ * A mirror without {@code <rfs>} has no directories.
+ */
+public final class DirectoryReplication implements Replication {
+    private static final String SAFEADMIN = "safekit.node.admin.Main";
+
+    private final ReplicationSettings settings;
+    private final Supplier<Tuple> tuple;
+    private final Journal journal;
+    private final String module;
+    private final QuarantineOrders quarantines;
+    private final ReplicatedDirectories served;
+    private final DiskProbe probe;
+    private @Nullable ReplicationEngine engine;
+    private final FuseOptions options;
+    private final int directories;
+    private volatile Rfs rfs;
+    private @Nullable Events events;
+    private volatile String policy = "";
+    private volatile boolean failed;
+
+    /**
+     * Opens the directories. Those with data of a pair are protected from changes.
+     *
+     * @param tuple gives the tuple that is on this node's disk
+     */
+    public DirectoryReplication(
+            ModuleSetup setup, long incarnation, Supplier<Tuple> tuple, Journal journal)
+            throws IOException {
+        this.tuple = tuple;
+        this.journal = journal;
+        rfs = setup.config().replication();
+        settings = RfsSettings.settings(setup, rfs, incarnation);
+        module = setup.home().name();
+        options = RfsSettings.options(rfs);
+        directories = rfs.directories().size();
+        served =
+                ReplicatedDirectories.open(
+                        rfs.directories(),
+                        rfs.acl(),
+                        note -> journal.trace("not replicated: " + note, 0));
+        quarantines =
+                new QuarantineOrders(
+                        new Quarantines(setup.home().quarantine()),
+                        IntStream.range(0, directories).mapToObj(served::path).toList(),
+                        journal);
+        Files.deleteIfExists(setup.home().opened());
+        if (tuple.get().guarded()) {
+            served.fence();
+        }
+        probe = served.probe(Duration.ofNanos(setup.settings().probeNanos()));
+    }
+
+    @Override
+    public void start(Events events) throws IOException {
+        this.events = events;
+        engine =
+                new ReplicationEngine(
+                        settings,
+                        served,
+                        event -> raise(events, event),
+                        BootClock::nanos,
+                        new Lines());
+    }
+
+    private void raise(Events events, Event event) {
+        if (event instanceof Event.ReplicationFailed) {
+            failed = true;
+        }
+        if (event instanceof Event.ControlHeard(long _, Control.Granted _)) {
+            journal.ofTask(Message.REINTEGRATION_ENDED.line(policy));
+        }
+        if (event instanceof Event.ControlHeard(long _, Control control)
+                && (control instanceof Control.Granted || control instanceof Control.Held)) {
+            events.recovered();
+        }
+        events.raise(_ -> event);
+    }
+
+    @Override
+    public void execute(Effect effect) {
+        ReplicationEngine to = engine();
+        switch (effect) {
+            case Effect.SendBeat(var beat) -> to.sendControl(new Control.Pulse(beat));
+            case Effect.SendControl(var control) -> to.sendControl(control);
+            case Effect.OpenStream _ -> to.openStream();
+            case Effect.CloseStream _ -> to.closeStream();
+            case Effect.TellStreamFails(String what) ->
+                    journal.write(FlowNetwork.line(what, settings.listen(), settings.peer()));
+            case Effect.Acknowledge(var rule) -> acknowledge(to, rule);
+            case Effect.Track(int log) -> {
+                failed = false;
+                to.track(log, tuple.get());
+            }
+            case Effect.ForgetLogs(var kept) -> to.forgetLogs(kept);
+            case Effect.Copy copy -> {
+                long since = copy.receiver().policy().since();
+                to.copy(copy.session(), plan(copy.plan()), tuple.get(), since);
+            }
+            case Effect.Receive(long session, Overwriting overwriting) -> {
+                fence();
+                beginsToReceive(overwriting.plan());
+                to.receive(session, tuple.get(), quarantines.forResync(overwriting, added()));
+            }
+            case Effect.Lead(long session) -> to.lead(session);
+            case Effect.Follow(long session) -> to.follow(session);
+            case Effect.EndSession _ -> to.endSession();
+            case Effect.Settle(long token) -> to.settle(token);
+            case Effect.Capture(long token) -> to.capture(token);
+            case Effect.Drain(long token) -> to.drain(token, tuple.get());
+            case Effect.Checkpoint(long token) -> to.checkpoint(token);
+            case Effect.Confirm(long session, long number) -> to.confirm(session, number);
+            case Effect.Retire(long token) -> to.retire(token);
+            case Effect.Reopen _ -> to.reopen();
+            case Effect.AbortMounts _ -> served.abort();
+            case Effect.WriteAnchor(long anchor, long previous) -> anchor(anchor, previous);
+            default -> Check.that(false, "no effect of the replication: " + effect);
+        }
+    }
+
+    /**
+     * Protects the directories: from the first byte that is received, nobody else may change them.
+     */
+    private void fence() {
+        try {
+            served.fence();
+        } catch (IOException e) {
+            throw new UncheckedIOException("a replicated directory cannot be protected", e);
+        }
+    }
+
+    private boolean added() {
+        try {
+            return served.added();
+        } catch (IOException e) {
+            throw new UncheckedIOException("the mark of a replicated directory", e);
+        }
+    }
+
+    /** The files are write-protected first, so that nothing is changed after it was saved. */
+    @Override
+    public void saveOwnFiles(BooleanSupplier cancelled) throws IOException {
+        served.fence();
+        served.saveOwnFiles(quarantines::forFirstResync, cancelled);
+    }
+
+    /** Writes to the log how the reintegration copies, and which directories. */
+    private void beginsToReceive(Meeting.Copy copy) {
+        policy =
+                switch (plan(copy)) {
+                    case EVERYTHING -> "full";
+                    case SINCE_POINT -> "external";
+                    case ACTIVITIES, SENDER_CHANGES, ALL_CHANGES, SINCE_DATE -> "synchronize";
+                };
+        for (int i = 0; i < directories; i++) {
+            journal.ofTask(Message.UPDATING_DIRECTORY.line(served.path(i)));
+        }
+    }
+
+    /**
+     * Chooses what a reintegration copies. With {@code namespacepolicy="0"} the logs are not used,
+     * and everything is compared, unless the copy is by a date.
+     */
+    private Meeting.Copy plan(Meeting.Copy byTheLogs) {
+        boolean asked = byTheLogs == Meeting.Copy.SINCE_DATE;
+        return asked || rfs.reintegration().zones() ? byTheLogs : Meeting.Copy.EVERYTHING;
+    }
+
+    /**
+     * Gives the engine the rule by which writes are answered. Changes need not be logged when the
+     * tuple on the disk says that the log is incomplete.
+     */
+    private void acknowledge(ReplicationEngine to, Effect.AckRule rule) {
+        if (failed && rule == Effect.AckRule.ALONE && !tuple.get().logValid()) {
+            to.degraded();
+        }
+        to.acknowledge(rule);
+    }
+
+    private void anchor(long anchor, long previous) {
+        try {
+            served.writeAnchor(anchor, previous);
+        } catch (IOException e) {
+            throw new UncheckedIOException("a replicated directory cannot be marked", e);
+        }
+    }
+
+    @Override
+    public boolean anchorHolds(Tuple known) {
+        try {
+            return known.anchor() == 0 || served.anchorHolds(known.anchor());
+        } catch (IOException e) {
+            throw new UncheckedIOException("the mark of a replicated directory", e);
+        }
+    }
+
+    @Override
+    public void tune(Rfs changed) {
+        rfs = changed;
+        engine().tune(RfsSettings.tuning(changed));
+    }
+
+    @Override
+    public Move to(ModuleSetup next) throws IOException {
+        ReplicationSettings by = RfsSettings.settings(next, rfs, settings.incarnation());
+        return () -> engine().move(by);
+    }
+
+    @Override
+    public long refused() {
+        return engine().refused();
+    }
+
+    /**
+     * Warns of processes that have files open in the directories. They would go on below the mount.
+     */
+    private void warnOfUsers() {
+        try {
+            for (int i = 0; i < rfs.directories().size(); i++) {
+                for (ProcessEntry process : OpenPaths.users(served.path(i))) {
+                    if (process.arguments().stream().anyMatch(each -> each.endsWith(SAFEADMIN))) {
+                        continue; // Its health check reads the owners of the files.
+                    }
+                    journal.ofTask(
+                            Message.USED_BY_PROCESS.line(
+                                    process.id(), process.name(), served.path(i)));
+                }
+            }
+        } catch (IOException unreadable) {
+            journal.trace("who has files open cannot be read: " + unreadable.getMessage(), 0);
+        }
+    }
+
+    /**
+     * Checks the paths in {@code <tocheck>}. When one is missing, the file system with the data is
+     * probably not mounted.
+     */
+    @Override
+    public void check() throws IOException {
+        probe.awaitFirstRound();
+        warnOfUsers();
+        for (int i = 0; i < directories; i++) {
+            for (String way : rfs.directories().get(i).mustExist()) {
+                if (!served.exists(i, way)) {
+                    throw new IOException(
+                            "%s/%s does not exist (tocheck)".formatted(served.path(i), way));
+                }
+            }
+        }
+    }
+
+    @Override
+    public Optional<DiskProbe> probe() {
+        return Optional.of(probe);
+    }
+
+    @Override
+    public Optional<Figures> figures() {
+        return Optional.of(engine().figures());
+    }
+
+    @Override
+    public CopyProgress progress() {
+        return engine().inquiries().progress();
+    }
+
+    @Override
+    public String begin(DataQuestion question) {
+        return answers().begin(question);
+    }
+
+    @Override
+    public DataAnswer answer(DataQuestion question, int from) {
+        return answers().answer(question, from);
+    }
+
+    private DataAnswers answers() {
+        return new DataAnswers(
+                engine().inquiries(), tuple, served::path, settings.copy().bytesPerSecond());
+    }
+
+    @Override
+    public void mount() throws IOException {
+        Objects.requireNonNull(events).recovered();
+        served.mount(
+                module,
+                engine()::sink,
+                options,
+                fault -> journal.trace("file system: " + fault, 0));
+        served.watch(
+                rfs.timeouts().checkInterval(),
+                rfs.timeouts().check(),
+                Objects.requireNonNull(events)::hung);
+    }
+
+    /**
+     * Unmounts the directories. Data that was never in a pair is not protected: the administrator
+     * may change it while the module is stopped.
+     */
+    @Override
+    public void unmount() throws IOException {
+        served.unmount(() -> probe.pending().isPresent());
+        if (!tuple.get().guarded()) {
+            for (int i = 0; i < directories; i++) {
+                boolean _ = Fence.lift(served.path(i));
+            }
+        }
+    }
+
+    /** Closes the engine before the directories, because it reads them until its end. */
+    @Override
+    public void close() {
+        probe.close();
+        try {
+            unmount();
+            if (engine != null) {
+                engine.close();
+            }
+            served.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException("a replicated directory stays mounted", e);
+        }
+    }
+
+    private ReplicationEngine engine() {
+        return Objects.requireNonNull(engine);
+    }
+
+    /** Writes the lines of a reintegration to the log. */
+    private final class Lines implements Report {
+        @Override
+        public void updating(int directory) {
+            journal.trace("compares " + served.path(directory), 0);
+        }
+
+        @Override
+        public void copied(Sent sent) {
+            String what = sent.everything() ? "everything" : "what changed";
+            journal.trace(
+                    "brought %s over: compared %d bytes, sent %d of %d files"
+                            .formatted(what, sent.compared(), sent.bytes(), sent.files()),
+                    0);
+            shrink();
+        }
+
+        /**
+         * Makes the heap small again after a copy, which lets it grow to its limit. This costs a
+         * pause of 30 ms.
+         */
+        private static void shrink() {
+            System.gc();
+        }
+
+        @Override
+        public void received(Statistics s) {
+            if (s.files() > 0) {
+                long rate = Math.round(s.bytes() / 1024.0 / Math.max(s.seconds(), 0.001));
+                journal.write(
+                        Message.COPIED.line(s.bytes(), s.files(), Math.round(s.seconds()), rate),
+                        0);
+                shrink();
+            }
+        }
+
+        @Override
+        public boolean detailed() {
+            return rfs.reintegration().detail();
+        }
+
+        @Override
+        public void brought(safekit.core.replication.Path file) {
+            var way = new StringBuilder(served.path(file.root().generation()).toString());
+            file.names().forEach(name -> way.append('/').append(name));
+            journal.write(Message.FILE_COPIED.line(way), 0);
+        }
+
+        @Override
+        public void cannotReplicate(String why) {
+            Objects.requireNonNull(events).cannotReplicate(why);
+        }
+
+        @Override
+        public void otherKey() {
+            journal.write(Message.TLS_HANDSHAKE_FAILED.line(), 0);
+        }
+
+        @Override
+        public void otherOwner(Signal.Owner owner, String here) {
+            String kind = owner.group() ? "group" : "user";
+            String number = Integer.toUnsignedString(owner.number());
+            journal.write(Message.OTHER_OWNER.line(kind, number, owner.name(), here), 0);
+        }
+
+        @Override
+        public void note(String sentence) {
+            journal.trace("replication: " + sentence, 0);
+        }
+
+        @Override
+        public void warn(String sentence) {
+            journal.write(Message.PRINT_EVENT.line(sentence).from("reintegre"), 0);
+        }
+
+        @Override
+        public String path(int directory) {
+            return served.path(directory).toString();
+        }
+    }
+}

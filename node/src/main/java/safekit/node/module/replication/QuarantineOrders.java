@@ -1,0 +1,57 @@
+package safekit.node.module.replication;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import safekit.core.bytes.Bytes;
+import safekit.core.generation.Overwriting;
+import safekit.core.quarantine.ManifestLine;
+import safekit.core.quarantine.QuarantineReason;
+import safekit.node.module.report.Journal;
+import safekit.replication.quarantine.QuarantineOrder;
+import safekit.replication.quarantine.Quarantines;
+
+/**
+ * Tells the replication where to save the files of this node that a resync replaces, and why.
+ *
+ * @param directories the replicated directories, in the order of the configuration
+ */
+record QuarantineOrders(Quarantines all, List<Path> directories, Journal journal) {
+    /**
+     * The order for a resync; empty when the sender has had everything that is overwritten.
+     *
+     * @param added whether a directory was added since the nodes were last paired
+     */
+    Optional<QuarantineOrder> forResync(Overwriting byTuples, boolean added) {
+        Overwriting overwriting = added ? byTuples.withAddedDirectory() : byTuples;
+        if (overwriting.keep() == Overwriting.Keep.NOTHING) {
+            return Optional.empty();
+        }
+        QuarantineReason reason = QuarantineReason.ADDED_DIRECTORY;
+        if (byTuples.keep() != Overwriting.Keep.NOTHING) {
+            reason = byTuples.givenUp() ? QuarantineReason.GIVEN_UP : QuarantineReason.SPLIT_BRAIN;
+        }
+        boolean byFile = overwriting.keep() == Overwriting.Keep.EVERYTHING;
+        return Optional.of(order(overwriting.own(), overwriting.other(), byFile, reason));
+    }
+
+    /** The order for the files with this fingerprint, which a first resync is about to replace. */
+    QuarantineOrder forFirstResync(long fingerprint) {
+        return order(fingerprint, 0, true, QuarantineReason.FIRST_RESYNC);
+    }
+
+    private QuarantineOrder order(long own, long other, boolean byFile, QuarantineReason reason) {
+        String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
+        var heading = new ManifestLine.Heading(now, own, other, byFile, reason.text());
+        var roots = new ArrayList<ManifestLine.Root>();
+        for (Path directory : directories) {
+            byte[] path = directory.toString().getBytes(StandardCharsets.UTF_8);
+            roots.add(new ManifestLine.Root(roots.size(), Bytes.copyOf(path)));
+        }
+        return new QuarantineOrder(all, heading, roots, line -> journal.write(line, 0));
+    }
+}

@@ -1,0 +1,123 @@
+package safekit.node.module.replication;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
+import safekit.core.config.module.replication.Rfs;
+import safekit.core.generation.Tuple;
+import safekit.core.mirror.Effect;
+import safekit.core.mirror.Event;
+import safekit.node.setup.ModuleSetup;
+import safekit.replication.DiskProbe;
+import safekit.replication.settings.CopyProgress;
+import safekit.replication.settings.Figures;
+
+/**
+ * The replication of a module: the stream to the peer, the mounted directories and their logs.
+ *
+ * <p>{@link #execute} is called by the thread that decides and returns at once, except for what
+ * must be durable when it returns ({@link Effect.Track}); answers come through {@link Events}.
+ * {@code sim/DataPlane.java} is the model of an implementation.
+ */
+public interface Replication extends AutoCloseable {
+
+    /** Is told what happened in the replication. The methods must return at once. */
+    interface Events {
+        /** Raises an event. The function gets the time (CLOCK_BOOTTIME) when it is handled. */
+        void raise(LongFunction<Event> event);
+
+        /** The file system of the module hung and was aborted. The module must start again. */
+        default void hung(String why) {}
+
+        /** Something on this node keeps the secondary from having the primary's data. */
+        default void cannotReplicate(String why) {}
+
+        /** What {@link #cannotReplicate} reported is over, or belongs to a former role. */
+        default void recovered() {}
+    }
+
+    /** Begins to listen for the peer's stream. It is called once, before anything else. */
+    void start(Events events) throws IOException;
+
+    /**
+     * Carries out one of these effects: SendControl, OpenStream, CloseStream, Acknowledge, Track,
+     * ForgetLogs, Copy, Receive, Lead, Follow, EndSession, Settle, Capture, Drain, Checkpoint,
+     * Confirm, Retire, Reopen, AbortMounts, WriteAnchor, TellStreamFails; and SendBeat, which goes
+     * to the stream as a pulse when it is connected.
+     */
+    void execute(Effect effect);
+
+    /** Whether the directories carry the mark that this tuple names. */
+    boolean anchorHolds(Tuple tuple);
+
+    /**
+     * Takes the settings of {@code <rfs>} that may change while the module runs. Any thread may
+     * call it.
+     */
+    default void tune(Rfs changed) {}
+
+    /** A change of the connection with the peer. The thread that decides makes it. */
+    interface Move {
+        /** Makes the change. When an address cannot be used, this fails and changes nothing. */
+        void make() throws IOException;
+    }
+
+    /**
+     * Prepares the change to this setup. Any thread may call it; looking up names may take seconds.
+     */
+    default Move to(ModuleSetup next) throws IOException {
+        return () -> {};
+    }
+
+    /** How many messages and connections of the stream were refused. Any thread may call it. */
+    long refused();
+
+    /**
+     * Fails with the reason when replication cannot start. The thread for steps of transitions
+     * calls it.
+     */
+    default void check() throws IOException {}
+
+    /** The probe of the disks that hold the replicated directories. */
+    default Optional<DiskProbe> probe() {
+        return Optional.empty();
+    }
+
+    /**
+     * Copies this node's files to the quarantine before its first resync, or fails with the reason.
+     * The thread for steps of transitions calls it.
+     */
+    default void saveOwnFiles(BooleanSupplier cancelled) throws IOException {}
+
+    /** What the stream did since the last call; empty without a stream. For one thread only. */
+    Optional<Figures> figures();
+
+    /** How far the reintegration is that this primary serves. Any thread may call it. */
+    CopyProgress progress();
+
+    /**
+     * Begins to find the answer to a question. Returns why that is not possible; empty when it is.
+     */
+    String begin(DataQuestion question);
+
+    /**
+     * Returns a page of the answer.
+     *
+     * @param from number of the first line
+     */
+    DataAnswer answer(DataQuestion question, int from);
+
+    /** Mounts the directories for the application. The thread for steps of transitions calls it. */
+    void mount() throws IOException;
+
+    /**
+     * Unmounts the directories, also when somebody uses them, and protects them from changes. The
+     * thread for steps of transitions calls it.
+     */
+    void unmount() throws IOException;
+
+    /** Ends the replication in order. After this no event is raised. */
+    @Override
+    void close();
+}

@@ -1,0 +1,44 @@
+package safekit.node.module.report;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Writes to the log of a running module what differs between its nodes and should not. A difference
+ * that lasts only moments is left out, because an administrator configures one node after the
+ * other. Not thread-safe.
+ */
+public final class DifferenceLog {
+    static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private final Consumer<String> log;
+
+    /** When each difference was seen first. */
+    private final Map<String, Long> since = new HashMap<>();
+
+    private final Set<String> told = new HashSet<>();
+
+    /**
+     * @param log receives a line for people
+     */
+    public DifferenceLog(Consumer<String> log) {
+        this.log = log;
+    }
+
+    /** Takes all differences that there are now. */
+    public void seen(Collection<String> differences, long nowNanos) {
+        since.keySet().retainAll(differences);
+        told.retainAll(differences);
+        for (String each : differences) {
+            long begin = since.computeIfAbsent(each, _ -> nowNanos);
+            if (nowNanos - begin >= PATIENCE_NANOS && told.add(each)) {
+                log.accept(each);
+            }
+        }
+    }
+}

@@ -1,0 +1,158 @@
+package safekit.node.module.report;
+
+import java.util.List;
+import safekit.core.message.Level;
+import safekit.core.message.LogLine;
+import safekit.core.status.ReportedProblem;
+import safekit.core.why.StartLog;
+import safekit.node.store.Dates;
+import safekit.node.store.ModuleLog;
+
+/**
+ * Writes the log of a module and notes the cause of each line: a resource that changed, a command,
+ * or the silence of the peer. All lines that follow from one cause have its number, down to the
+ * last script and address. Any thread may write; the methods about causes are for the thread that
+ * decides.
+ */
+public final class Journal {
+    private final ModuleLog log;
+
+    /**
+     * The number of the newest cause. It begins with the time, so it is greater than those of
+     * earlier runs.
+     */
+    private long causes = Dates.nowMicros();
+
+    private volatile long cause;
+
+    /** Whether the thread that decides has raised the present event, so that the cause is known. */
+    private boolean known;
+
+    /** The cause of the transition that runs, or of the last one. */
+    private volatile long transition;
+
+    private volatile String lastTrace = "";
+
+    public Journal(ModuleLog log) {
+        this.log = log;
+    }
+
+    // ---- causes
+
+    /** Begins a new cause: the next lines follow from nothing before. */
+    public void begins() {
+        causes++;
+        cause = causes;
+        known = false;
+    }
+
+    /** Gives the next lines this earlier cause; 0 = it is not known, and a new one begins. */
+    public void follows(long earlier) {
+        if (earlier == 0) {
+            begins();
+        } else {
+            cause = earlier;
+            known = true;
+        }
+    }
+
+    /** Gives the next lines the cause of the transition that runs. */
+    void resumes() {
+        follows(transition);
+    }
+
+    /** The cause of what the thread that decides does now. */
+    public long cause() {
+        return cause;
+    }
+
+    /**
+     * Called when the automaton has taken an event.
+     *
+     * @param during whether the event came in the middle of a transition, and so is a part of it
+     * @param goesOn whether a transition runs afterwards
+     */
+    public void event(boolean during, boolean goesOn) {
+        if (during && !known) {
+            resumes();
+        }
+        if (goesOn) {
+            transition = cause;
+        }
+    }
+
+    /** The steps of a transition that begin now follow from the present event. */
+    public void taskFollows() {
+        transition = cause;
+    }
+
+    // ---- lines
+
+    /** Writes a line with the present cause. */
+    public void write(LogLine line) {
+        log.write(line, cause);
+    }
+
+    /**
+     * Writes a line for the internal trace with the present cause. A sentence that repeats the last
+     * one is left out.
+     */
+    public void trace(String text) {
+        trace(text, cause);
+    }
+
+    /** Writes a line with this cause; 0 = the cause is not known. */
+    public void write(LogLine line, long from) {
+        log.write(line, from);
+    }
+
+    /** Writes a line about a script, an address or another part of the running transition. */
+    public void ofTask(LogLine line) {
+        log.write(line, transition);
+    }
+
+    /** The same as {@link #trace(String)}, with this cause. */
+    public void trace(String text, long from) {
+        if (!text.equals(lastTrace)) {
+            lastTrace = text;
+            log.write(new LogLine(Level.W, "heart", 0, text), from);
+        }
+    }
+
+    /**
+     * Tells that a failover rule acts, and why. It is told each time, because something follows
+     * from it.
+     */
+    public void ruleHolds(String rule, String action, String why) {
+        String text = "failover rule %s wants %s: %s".formatted(rule, action, why);
+        log.write(new LogLine(Level.W, "heart", 0, text), cause);
+    }
+
+    /**
+     * Tells which checkers a start waits for.
+     *
+     * @param resources empty when the start goes on
+     */
+    public void awaits(String resources) {
+        resumes();
+        if (!resources.isEmpty()) {
+            trace("the start waits until checkers have said up or down: " + resources);
+        }
+    }
+
+    /** Writes an error that ends the process, and waits until it is in the file. */
+    public void lastWords(String text, long patienceMillis) {
+        log.write(StartLog.lastWords(text), 0);
+        boolean _ = log.flush(patienceMillis);
+    }
+
+    /** Waits until all lines that were written before are in the file. */
+    public void flush(long patienceMillis) {
+        boolean _ = log.flush(patienceMillis);
+    }
+
+    /** What {@code safekit status} reports while the log cannot be written. */
+    public List<ReportedProblem> problems(String module) {
+        return log.problems(module);
+    }
+}

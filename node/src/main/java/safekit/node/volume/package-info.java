@@ -1,2 +1,0 @@
-/** Checks that the replicated directories of a stopped module are on the right volumes. */
-package safekit.node.volume;

@@ -1,0 +1,224 @@
+package safekit.node.module.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import safekit.core.base.DisplayState;
+import safekit.core.base.ModuleState;
+import safekit.core.base.Substate;
+import safekit.core.checker.Windows;
+import safekit.core.config.module.checker.Checker;
+import safekit.core.config.xml.Source;
+import safekit.node.web.ModuleSight;
+import safekit.node.web.PublicPages;
+
+class CheckersTest {
+    @TempDir private Path directory;
+
+    private static ServerSocket listen() throws Exception {
+        return new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    }
+
+    private static int freePort() throws Exception {
+        try (ServerSocket free = listen()) {
+            return free.getLocalPort();
+        }
+    }
+
+    private static Checker module(int port) {
+        return new Checker.Module(
+                "other", "other", Bench.target("127.0.0.1", port), false, Source.NOWHERE);
+    }
+
+    private static Checker secured(String ident, String host, int port) {
+        return new Checker.Module(ident, "other", Bench.target(host, port), true, Source.NOWHERE);
+    }
+
+    /** A web service with a certificate for this address. */
+    private HttpsServer secureServer() throws Exception {
+        String keystore = "-keystore " + directory.resolve("keys") + " -storepass secret -alias a";
+        keytool(keystore + " -genkeypair -keyalg EC -dname CN=node9 -ext SAN=ip:127.0.0.1");
+        keytool(keystore + " -exportcert -rfc -file " + directory.resolve("cacert.crt"));
+        char[] password = "secret".toCharArray();
+        var keys = KeyStore.getInstance(directory.resolve("keys").toFile(), password);
+        var managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        managers.init(keys, password);
+        var context = SSLContext.getInstance("TLS");
+        context.init(managers.getKeyManagers(), null, null);
+        var server =
+                HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.setHttpsConfigurator(new HttpsConfigurator(context));
+        server.createContext(
+                "/var/modules/other/ready.txt",
+                exchange -> {
+                    exchange.sendResponseHeaders(200, -1);
+                    exchange.close();
+                });
+        server.start();
+        return server;
+    }
+
+    private static void keytool(String words) throws Exception {
+        var command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/keytool"));
+        command.addAll(List.of(words.split(" ", -1)));
+        assertThat(new ProcessBuilder(command).inheritIO().start().waitFor()).isZero();
+    }
+
+    @Test
+    void a_connection_is_up_while_somebody_listens_and_init_while_nobody_asks() throws Exception {
+        ServerSocket server = listen();
+        try (var bench = new Bench(directory, Bench.tcp("web", server.getLocalPort()))) {
+            bench.show(Windows.CLOSED.after("prestart"));
+            assertThat(bench.resources).isEmpty();
+            bench.show(Bench.RUNNING);
+            bench.await("tcp.web", "up");
+            server.close();
+            bench.await("tcp.web", "down");
+            bench.show(Bench.RUNNING.before("stop_both"));
+            assertThat(bench.resources).containsEntry("tcp.web", "init");
+        }
+    }
+
+    @Test
+    void a_test_that_hangs_holds_up_no_other() throws Exception {
+        try (ServerSocket silent = listen();
+                var bench =
+                        new Bench(
+                                directory,
+                                module(silent.getLocalPort()),
+                                Bench.tcp("web", silent.getLocalPort()))) {
+            bench.show(Bench.RUNNING);
+            bench.await("tcp.web", "up");
+            assertThat(bench.resources).containsEntry("module.other", "init");
+            bench.await("module.other", "down");
+        }
+    }
+
+    @Test
+    void another_configuration_disturbs_only_what_it_changes() throws Exception {
+        try (ServerSocket one = listen();
+                ServerSocket two = listen();
+                var bench = new Bench(directory, Bench.tcp("web", one.getLocalPort()))) {
+            bench.show(Bench.RUNNING);
+            bench.await("tcp.web", "up");
+            bench.set("tcp.web", "undisturbed", "test");
+            Checker web = Bench.tcp("web", one.getLocalPort());
+            bench.reconfigure(web, Bench.tcp("mail", two.getLocalPort()));
+            assertThat(bench.resources.get("tcp.web")).isNotEqualTo("init");
+            assertThat(bench.resources).containsEntry("tcp.mail", "init");
+            bench.show(Bench.RUNNING);
+            assertThat(bench.resources.get("tcp.web")).isNotEqualTo("init");
+            bench.await("tcp.mail", "up");
+            bench.reconfigure(Bench.tcp("mail", freePort()));
+            assertThat(bench.resources).containsOnlyKeys("tcp.mail");
+            bench.show(Bench.RUNNING);
+            bench.await("tcp.mail", "down");
+            bench.reconfigure();
+            assertThat(bench.resources).isEmpty();
+        }
+    }
+
+    @Test
+    void a_host_answers_a_ping() throws Exception {
+        var ping =
+                new Checker.Ping(
+                        "self",
+                        Checker.When.PRE,
+                        Checker.Action.WAIT,
+                        Bench.target("::1", 0),
+                        Source.NOWHERE);
+        try (var bench = new Bench(directory, ping)) {
+            bench.show(Bench.RUNNING);
+            bench.await("ping.self", "up");
+        }
+    }
+
+    @Test
+    void a_web_service_must_prove_who_it_is() throws Exception {
+        HttpsServer server = secureServer();
+        int port = server.getAddress().getPort();
+        try (var bench =
+                new Bench(
+                        directory,
+                        secured("itself", "127.0.0.1", port),
+                        secured("renamed", "localhost", port))) {
+            bench.show(Bench.RUNNING);
+            bench.await("module.itself", "up");
+            bench.await("module.renamed", "down");
+            Files.writeString(directory.resolve("cacert.crt"), "");
+            bench.await("module.itself", "down");
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @Test
+    void who_answers_slowly_does_not_hold_a_secured_test_for_ever() throws Exception {
+        Files.writeString(directory.resolve("cacert.crt"), "");
+        try (ServerSocket silent = listen();
+                var bench =
+                        new Bench(
+                                directory, secured("silent", "127.0.0.1", silent.getLocalPort()))) {
+            bench.show(Bench.RUNNING);
+            bench.await("module.silent", "down");
+        }
+    }
+
+    /** The public pages of another node, which has one module. */
+    private static final class OtherNode implements ModuleSight {
+        private final AtomicReference<Shown> shown = new AtomicReference<>();
+
+        void shows(Substate substate, long epoch) {
+            shown.set(new Shown(new DisplayState(ModuleState.UP, substate), epoch));
+        }
+
+        @Override
+        public String node() {
+            return "node9";
+        }
+
+        @Override
+        public int place() {
+            return 0;
+        }
+
+        @Override
+        public @Nullable Shown shown(String module) {
+            return module.equals("other") ? shown.get() : null;
+        }
+    }
+
+    @Test
+    void another_module_is_up_where_it_is_ready_and_its_restart_is_followed_once()
+            throws Exception {
+        var other = new OtherNode();
+        other.shows(Substate.Transient, 1);
+        int port = freePort();
+        try (var _ = PublicPages.open(port, directory, other);
+                var bench = new Bench(directory, module(port))) {
+            bench.show(Bench.RUNNING);
+            bench.await("module.other", "down");
+            other.shows(Substate.Ready, 1);
+            bench.await("module.other", "up");
+            assertThat(bench.takeRestart(true)).isFalse();
+            other.shows(Substate.Ready, 2);
+            bench.await("the restart is seen", () -> bench.takeRestart(true));
+            assertThat(bench.takeRestart(true)).isFalse();
+        }
+    }
+}
