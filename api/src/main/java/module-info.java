@@ -10,4 +10,6 @@ module safekit.api {
     requires transitive safekit.core;
 
     exports safekit.api;
+    exports safekit.api.catalog;
+    exports safekit.api.job;
 }

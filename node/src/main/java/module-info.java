@@ -8,7 +8,7 @@ module safekit.node {
     requires jdk.httpserver;
     requires jdk.net;
     requires org.xerial.sqlitejdbc;
-    requires safekit.api;
+    requires transitive safekit.api;
     requires transitive safekit.core;
     requires transitive safekit.linux;
     requires safekit.replication;

@@ -14,6 +14,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import safekit.api.Caller;
+import safekit.api.CommandFailed;
 import safekit.core.base.ModuleState;
 import safekit.core.compare.SharedSettings;
 import safekit.core.config.module.ModuleConfig;
@@ -42,15 +44,19 @@ import safekit.node.admin.command.SwitchVerbs;
 import safekit.node.admin.command.UpgradeVerbs;
 import safekit.node.admin.command.WhatIfVerb;
 import safekit.node.admin.command.WhyVerb;
+import safekit.node.admin.handler.JobHandlers;
 import safekit.node.admin.health.CurrentMembers;
 import safekit.node.admin.health.ModuleProbe;
 import safekit.node.admin.install.ConfigSignature;
 import safekit.node.admin.install.Configuration;
 import safekit.node.admin.install.Modules;
+import safekit.node.admin.job.Jobs;
 import safekit.node.admin.link.MissedConfigurations;
 import safekit.node.admin.link.NodeOrders;
 import safekit.node.admin.link.NodeQuery;
 import safekit.node.admin.maintenance.MaintenanceKeeper;
+import safekit.node.admin.operation.Dispatcher;
+import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.supervision.BootMark;
 import safekit.node.admin.supervision.BootStarts;
 import safekit.node.admin.supervision.ClusterSight;
@@ -73,7 +79,7 @@ import safekit.node.cluster.ClusterFiles;
 import safekit.node.cluster.ClusterMembers;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
-import safekit.node.local.CommandFailed;
+import safekit.node.local.Answer;
 import safekit.node.local.LocalServer;
 import safekit.node.order.OrderWords;
 import safekit.node.problem.ProblemBoard;
@@ -99,6 +105,13 @@ final class Daemon implements AutoCloseable {
     private final InstallVerbs installVerbs;
     private final ModuleVerbs moduleVerbs;
     private final Commands commands;
+    private final Handlers handlers = new Handlers();
+    private final Jobs jobs = new Jobs(_ -> {});
+    private final Dispatcher dispatcher;
+
+    /** Runs a request from another node, or a step of a cluster-wide operation, on this node. */
+    private final Answer.Handler here;
+
     private final NodeOrders orders;
     private final DeliveryVerbs deliveries;
     private final MissedConfigurations missed;
@@ -185,7 +198,10 @@ final class Daemon implements AutoCloseable {
         this.pairs = new MirrorPairs(home, modules, cluster, members, this::pairsChanged);
         this.maintenance = new MaintenanceKeeper(home, modules, supervisor, members, problems);
         this.bootMark = new BootMark(home.var().resolve("safeadmin.boot"));
-        this.commands = new Commands(parts.records(), problems::refreshSoon);
+        this.dispatcher =
+                new Dispatcher(handlers, jobs, (_, _) -> 1, parts.records(), problems::refreshSoon);
+        this.commands = new Commands(dispatcher, problems::refreshSoon);
+        this.here = dispatcher.entry(Caller.Origin.NODE, commands);
         Endings endings = new Endings(parts.records());
         this.conditions =
                 new ModuleConditions(
@@ -221,20 +237,21 @@ final class Daemon implements AutoCloseable {
                         installVerbs,
                         this::publish,
                         new Heard(members));
-        this.missed = new MissedConfigurations(home, cluster, members, deliveries, commands);
+        this.missed = new MissedConfigurations(home, cluster, members, deliveries, here);
         this.bootStarts = new BootStarts(modules, supervisor, later, this::beforeStart);
         this.moduleVerbs =
                 new ModuleVerbs(modules, supervisor, bootStarts, states, stops, parts.records());
-        this.orders = new NodeOrders(home, commands, deliveries::pack, cluster, members::isOff);
+        this.orders = new NodeOrders(home, here, deliveries::pack, cluster, members::isOff);
         this.volumes = new VolumeWatch(home, modules, supervisor, bootStarts, parts.standIn());
         var probe =
                 new ModuleProbe(supervisor.questions(), conditions, supervisor.settings().sight());
-        this.health = new HealthParts(home, cluster, members, probe, commands);
+        this.health = new HealthParts(home, cluster, members, probe, commands, here);
         register(parts.records(), nodes);
     }
 
     private void register(Records records, KnownNodes nodes) {
         problems.addSource("the command log", records::problems);
+        new JobHandlers(jobs).register(handlers);
         installVerbs.register(commands);
         deliveries.register(commands);
         moduleVerbs.register(commands);
@@ -252,7 +269,7 @@ final class Daemon implements AutoCloseable {
         quarantines.register(commands);
         problems.addSource("the quarantines", quarantines::problems);
         new WhatIfVerb(modules, supervisor, states, records).register(commands);
-        var current = new CurrentMembers(new NodeQuery(home, cluster, commands)::ask);
+        var current = new CurrentMembers(new NodeQuery(home, cluster, here)::ask);
         var status =
                 new StatusVerb(
                         home, modules, cluster, nodes, conditions, supervisor.questions(), current);
@@ -287,7 +304,9 @@ final class Daemon implements AutoCloseable {
         problems.addSource("the data volumes", volumes);
         orders.recover();
         health.start(problems);
-        return LocalServer.open(home.controlSocket(), commands.audited(orders));
+        return LocalServer.open(
+                home.controlSocket(),
+                dispatcher.entry(Caller.Origin.LOCAL, commands.audited(orders)));
     }
 
     /** Returns when the decision about modules that is being made now is done. */

@@ -12,6 +12,7 @@ import safekit.node.admin.link.NodeQuery;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterMembers;
 import safekit.node.home.Home;
+import safekit.node.local.Answer;
 import safekit.node.problem.ProblemBoard;
 
 /** Connects the parts of the health check. */
@@ -25,9 +26,10 @@ final class HealthParts {
             ClusterCommands cluster,
             ClusterMembers members,
             ModuleProbe probe,
-            Commands commands) {
+            Commands commands,
+            Answer.Handler here) {
         var modules = new Modules(home);
-        HealthChecker.Query query = new NodeQuery(home, cluster, commands)::ask;
+        HealthChecker.Query query = new NodeQuery(home, cluster, here)::ask;
         var checker = new HealthChecker(home, modules, cluster, members, query);
         new HealthVerbs(modules, new LocalFacts(home, modules, cluster, probe), checker)
                 .register(commands);

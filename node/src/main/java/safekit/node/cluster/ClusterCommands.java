@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
 import safekit.core.bytes.Bytes;
 import safekit.core.config.Finding;
 import safekit.core.config.Findings;
@@ -25,8 +26,7 @@ import safekit.core.config.cluster.Node;
 import safekit.core.config.module.address.LocalAddress;
 import safekit.core.config.xml.XmlBytes;
 import safekit.core.farm.MemberTable.Confinfo;
-import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
+import safekit.node.local.Reporter;
 
 /**
  * Carries out {@code safekit cluster config} and the other commands that change or show the cluster
@@ -118,9 +118,9 @@ public final class ClusterCommands {
      * @param admission asked before anything changes
      */
     public synchronized void config(
-            @Nullable Path file, String lock, Admission admission, Answer answer)
+            @Nullable Path file, String lock, Admission admission, Reporter reporter)
             throws IOException, CommandFailed {
-        Prepared next = prepared(file, lock, admission, answer);
+        Prepared next = prepared(file, lock, admission, reporter);
         byte[] key = next.key().bytes();
         files.writeXml(next.xml());
         files.writeKey(key);
@@ -136,12 +136,12 @@ public final class ClusterCommands {
      * Fails when {@link #config} would fail with this cluster.zip of another node, or would replace
      * a cluster.xml that somebody has edited here and not applied. Changes nothing.
      */
-    public synchronized void check(Path zip, String lock, Admission admission, Answer answer)
+    public synchronized void check(Path zip, String lock, Admission admission, Reporter reporter)
             throws IOException, CommandFailed {
-        Prepared next = prepared(zip, lock, admission, answer);
+        Prepared next = prepared(zip, lock, admission, reporter);
         ClusterFiles.Applied before = files.readApplied();
         if (before != null && isEdited()) {
-            String edited = read(null, new Told(answer));
+            String edited = read(null, new Told(reporter));
             if (!edited.equals(before.xml()) && !edited.equals(next.xml())) {
                 throw new CommandFailed(
                         "%s was edited here and not applied: apply it from here, or copy the one that is in effect over it"
@@ -153,7 +153,8 @@ public final class ClusterCommands {
     /** A cluster that can be applied. */
     private record Prepared(String xml, Cluster.Key key, ClusterConfig config, String ownNode) {}
 
-    private Prepared prepared(@Nullable Path file, String lock, Admission admission, Answer answer)
+    private Prepared prepared(
+            @Nullable Path file, String lock, Admission admission, Reporter reporter)
             throws IOException, CommandFailed {
         ClusterFiles.Applied before = files.readApplied();
         if (before != null && before.locked() && !lock.equals("unlock")) {
@@ -171,14 +172,14 @@ public final class ClusterCommands {
             xml = packed.xml();
             key = packed.key().bytes();
         } else {
-            xml = read(file, new Told(answer));
+            xml = read(file, new Told(reporter));
             key = ClusterFiles.newKey();
         }
         String name = file == null ? files.xml().toString() : file.toString();
-        ClusterConfig config = checked(name, xml, new Told(answer));
-        reachable(name, config, answer);
+        ClusterConfig config = checked(name, xml, new Told(reporter));
+        reachable(name, config, reporter);
         String ownNode = ownNode(config);
-        unresolved(name, config).forEach(finding -> answer.error(finding.text()));
+        unresolved(name, config).forEach(finding -> reporter.warn(finding.text()));
         admission.admit(config, ownNode);
         return new Prepared(xml, new Cluster.Key(key), config, ownNode);
     }
@@ -188,11 +189,11 @@ public final class ClusterCommands {
      *
      * @param admission asked when this machine is a node of that cluster
      */
-    public void confcheck(Path file, Admission admission, Answer answer)
+    public void confcheck(Path file, Admission admission, Reporter reporter)
             throws IOException, CommandFailed {
-        Sink sink = new Told(answer);
+        Sink sink = new Told(reporter);
         ClusterConfig config = checked(file.toString(), read(file, sink), sink);
-        reachable(file.toString(), config, answer);
+        reachable(file.toString(), config, reporter);
         Set<String> own = OwnNode.candidates(config, OwnNode.localAddresses());
         if (own.size() == 1) {
             admission.admit(config, own.iterator().next());
@@ -225,12 +226,13 @@ public final class ClusterCommands {
      * Checks the cluster.xml in place and packs it with the key of the cluster, or the one that
      * {@code genkey} has left. A first cluster gets a new key.
      */
-    public Content pack(Answer answer) throws IOException, CommandFailed {
-        return pack(edited(answer).xml(), answer);
+    public Content pack(Reporter reporter) throws IOException, CommandFailed {
+        return pack(edited(reporter).xml(), reporter);
     }
 
     /** Checks this text in place of cluster.xml, and packs it as {@link #pack(Answer)} does. */
-    public synchronized Content pack(String xml, Answer answer) throws IOException, CommandFailed {
+    public synchronized Content pack(String xml, Reporter reporter)
+            throws IOException, CommandFailed {
         byte[] key = files.readKey();
         ClusterFiles.Applied applied = files.readApplied();
         if (key == null && applied == null) {
@@ -239,7 +241,7 @@ public final class ClusterCommands {
         return new Content(
                 Bytes.copyOf(ClusterFiles.zipped(xml, key)),
                 xml,
-                checked(files.xml().toString(), xml, new Told(answer)),
+                checked(files.xml().toString(), xml, new Told(reporter)),
                 new Cluster.Key(key),
                 applied != null && applied.signature().equals(ClusterFiles.signature(xml, key)));
     }
@@ -248,9 +250,9 @@ public final class ClusterCommands {
     public record Edited(String xml, ClusterConfig config) {}
 
     /** Reads the cluster.xml in place. */
-    public Edited edited(Answer answer) throws IOException, CommandFailed {
-        String xml = read(null, new Told(answer));
-        return new Edited(xml, checked(files.xml().toString(), xml, new Told(answer)));
+    public Edited edited(Reporter reporter) throws IOException, CommandFailed {
+        String xml = read(null, new Told(reporter));
+        return new Edited(xml, checked(files.xml().toString(), xml, new Told(reporter)));
     }
 
     /** Whether there is a cluster.xml. */
@@ -286,13 +288,13 @@ public final class ClusterCommands {
      * Does {@code cluster genkey} and {@code delkey}. The key in effect stays until the cluster is
      * applied again from the cluster.zip that this writes.
      */
-    public synchronized void key(boolean generate, Answer answer)
+    public synchronized void key(boolean generate, Reporter reporter)
             throws IOException, CommandFailed {
-        String xml = read(null, new Told(answer));
+        String xml = read(null, new Told(reporter));
         byte[] key = generate ? ClusterFiles.newKey() : null;
         files.writeKey(key);
         files.writeZip(xml, key);
-        answer.line(
+        reporter.step(
                 "%s when it is applied: run safekit cluster config %s here, then with a copy of"
                                 .formatted(
                                         generate ? "The key is used" : "No key is used",
@@ -407,10 +409,10 @@ public final class ClusterCommands {
      * Refuses a cluster with a node that nobody else can reach: each would take the others for
      * dead.
      */
-    private static void reachable(String name, ClusterConfig config, Answer answer)
+    private static void reachable(String name, ClusterConfig config, Reporter reporter)
             throws IOException, CommandFailed {
         List<Finding> findings = Loopback.check(name, config);
-        findings.forEach(finding -> answer.error(finding.text()));
+        findings.forEach(finding -> reporter.warn(finding.text()));
         if (!findings.isEmpty()) {
             throw new CommandFailed("the nodes of " + name + " could not reach each other");
         }
@@ -453,10 +455,10 @@ public final class ClusterCommands {
         void finding(Finding finding);
     }
 
-    private record Told(Answer answer) implements Sink {
+    private record Told(Reporter reporter) implements Sink {
         @Override
         public void finding(Finding finding) {
-            answer.error(finding.text());
+            reporter.warn(finding.text());
         }
     }
 

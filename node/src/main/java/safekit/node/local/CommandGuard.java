@@ -1,6 +1,8 @@
 package safekit.node.local;
 
 import java.io.IOException;
+import safekit.api.CommandFailed;
+import safekit.api.Problem;
 import safekit.core.local.LocalMessage.Request;
 
 /**
@@ -25,9 +27,19 @@ public final class CommandGuard {
 
     /** Logs the stack trace and returns the line for the caller. */
     public static String report(Request request, Throwable bug) {
-        // Only the command's name: its options can hold keys.
-        String name = request.arguments().stream().findFirst().orElse("");
-        LOG.log(System.Logger.Level.ERROR, "internal error in the command " + name, bug);
-        return "Error: internal error: %s. Check the result with: safekit status".formatted(bug);
+        return "Error: "
+                + failure(request.arguments().stream().findFirst().orElse(""), bug).sentence();
+    }
+
+    /**
+     * Logs the stack trace and returns the failure for the caller.
+     *
+     * @param command only its name, because its options can hold keys
+     */
+    public static CommandFailed failure(String command, Throwable bug) {
+        LOG.log(System.Logger.Level.ERROR, "internal error in the command " + command, bug);
+        return new CommandFailed(Problem.Code.INTERNAL, "internal error")
+                .because(bug.toString())
+                .advise("Check the result with: %s", "safekit status");
     }
 }

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import safekit.node.local.CommandFailed;
+import safekit.api.CommandFailed;
 
 class ClusterCommandsTest {
     @Test

@@ -2,6 +2,7 @@ package safekit.node.admin.command;
 
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.address.VirtualIp;
 import safekit.node.address.VirtualAddresses;
@@ -9,7 +10,6 @@ import safekit.node.admin.install.Modules;
 import safekit.node.admin.supervision.Supervisor;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 
 /**
  * Sets and removes the virtual addresses of a stopped module. The wrapper scripts do that, with

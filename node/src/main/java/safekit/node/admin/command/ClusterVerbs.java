@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
 import safekit.core.farm.MemberTable;
 import safekit.core.local.LocalMessage.Request;
 import safekit.core.mirror.Command;
@@ -23,7 +24,6 @@ import safekit.node.cluster.ClusterCommands;
 import safekit.node.disk.DurableFile;
 import safekit.node.home.Home;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 import safekit.node.order.OrderWords;
 
 /** The commands {@code safekit cluster ...}. */

@@ -8,10 +8,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import safekit.api.CommandFailed;
 import safekit.core.local.LocalMessage.Request;
-import safekit.node.admin.warden.Records;
+import safekit.node.admin.operation.Dispatcher;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 import safekit.node.local.CommandGuard;
 
 /**
@@ -24,15 +24,15 @@ public final class Commands implements Answer.Handler {
 
     private final Map<String, Verb> verbs = new TreeMap<>();
     private final Set<String> modifying = new TreeSet<>();
-    private final CommandAudit audit;
+    private final Dispatcher audit;
     private final Runnable modified;
 
     /**
      * @param modified is run after each command that changes something
      */
-    public Commands(Records records, Runnable modified) {
+    public Commands(Dispatcher dispatcher, Runnable modified) {
         this.modified = modified;
-        this.audit = new CommandAudit(records);
+        this.audit = dispatcher;
     }
 
     /** A command with an exit code of its own. */
@@ -71,7 +71,10 @@ public final class Commands implements Answer.Handler {
 
     /** Lets a command that was added before run only if the check does not fail. */
     void guard(String name, Act check) {
-        Verb verb = Objects.requireNonNull(verbs.get(name), name);
+        Verb verb = verbs.get(name);
+        if (verb == null) {
+            return;
+        }
         verbs.put(
                 name,
                 (call, answer) -> {
@@ -120,7 +123,7 @@ public final class Commands implements Answer.Handler {
             }
             answer.acknowledge();
             try {
-                return audit.run(local, Invocation.of(request, answer.peer()), answer);
+                return audit.auditOld(request, answer, () -> guarded(local, request, answer));
             } catch (CommandFailed e) {
                 answer.error("Error: " + e.sentence());
                 return 1;
@@ -128,9 +131,26 @@ public final class Commands implements Answer.Handler {
         };
     }
 
+    private static int guarded(Answer.Handler handler, Request request, Answer answer) {
+        try {
+            return CommandGuard.answer(handler, request, answer);
+        } catch (IOException e) {
+            answer.error("Error: " + e);
+            return 1;
+        }
+    }
+
     private int logged(Verb verb, Invocation call, Answer answer)
             throws IOException, CommandFailed {
-        int code = audit.run((_, _) -> attempt(verb, call, answer), call, answer);
+        int code =
+                audit.auditOld(
+                        call.request(),
+                        answer,
+                        () ->
+                                guarded(
+                                        (_, _) -> attempt(verb, call, answer),
+                                        call.request(),
+                                        answer));
         modified.run();
         return code;
     }

@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import safekit.api.CommandFailed;
 import safekit.core.local.LocalMessage.Request;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.supervision.Supervisor;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 
 /**
  * Commands that ask a module about its replicated data: {@code rfsverify} and {@code rfsdiff}. The

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import safekit.api.CommandFailed;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.farm.MemberTable;
@@ -18,7 +19,6 @@ import safekit.node.admin.maintenance.MaintenanceKeeper;
 import safekit.node.admin.supervision.ModuleStates;
 import safekit.node.cluster.ClusterMembers;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 
 /** The commands {@code safekit node drain} and {@code resume} (docs/manual/maintenance.md). */
 public record DrainVerbs(

@@ -2,13 +2,13 @@ package safekit.node.admin.command;
 
 import java.io.IOException;
 import java.util.List;
+import safekit.api.CommandFailed;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.service.Mode;
 import safekit.core.local.LocalMessage.Request;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.supervision.Supervisor;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 
 /**
  * Commands about the shared traffic of farms: {@code vip list} shows which node answers which

@@ -2,6 +2,7 @@ package safekit.node.admin.command;
 
 import java.io.IOException;
 import java.util.List;
+import safekit.api.CommandFailed;
 import safekit.core.health.Fact;
 import safekit.core.health.FactCodec;
 import safekit.core.health.HealthReport;
@@ -9,7 +10,6 @@ import safekit.node.admin.health.HealthChecker;
 import safekit.node.admin.health.LocalFacts;
 import safekit.node.admin.install.Modules;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 
 /** {@code safekit healthcheck}, and the requests with which it collects the facts of each node. */
 public final class HealthVerbs {

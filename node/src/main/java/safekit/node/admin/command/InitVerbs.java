@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import safekit.api.CommandFailed;
 import safekit.core.config.IpAddress;
 import safekit.core.config.module.OtherModule;
 import safekit.core.config.module.address.LocalAddress;
@@ -19,7 +20,6 @@ import safekit.node.cluster.OwnNode;
 import safekit.node.disk.FileCounter;
 import safekit.node.home.Home;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 
 /**
  * This node's part of {@code init}, which asks each node of the new module whether the answers of

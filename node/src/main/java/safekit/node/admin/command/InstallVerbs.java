@@ -14,6 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
 import safekit.core.compare.Difference;
 import safekit.core.compare.ModuleIds;
 import safekit.core.config.module.ModuleConfig;
@@ -34,7 +35,6 @@ import safekit.node.disk.DurableFile;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 import safekit.node.setup.KeptPair;
 import safekit.node.store.UserSetting;
 

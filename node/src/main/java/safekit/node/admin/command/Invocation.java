@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
 import safekit.core.local.LocalMessage.Request;
-import safekit.node.local.CommandFailed;
 
 /**
  * One call of a command. The arguments of its request are the words of the command ("module

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import safekit.api.CommandFailed;
 import safekit.core.maintenance.Announcement;
 import safekit.core.maintenance.Window;
 import safekit.linux.process.ProcessIdentity;
@@ -18,7 +19,6 @@ import safekit.node.admin.supervision.ModuleStates;
 import safekit.node.cluster.ClusterMembers;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 
 /** The commands {@code safekit maintenance} (docs/manual/maintenance.md). */
 public final class MaintenanceVerbs {

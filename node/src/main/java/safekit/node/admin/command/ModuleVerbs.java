@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import safekit.api.CommandFailed;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.service.Mode;
 import safekit.core.failover.LoopCounter;
@@ -26,7 +27,6 @@ import safekit.node.admin.supervision.Supervisor;
 import safekit.node.admin.warden.Records;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 import safekit.node.order.OrderWords;
 import safekit.node.store.KeptLoopCounter;
 

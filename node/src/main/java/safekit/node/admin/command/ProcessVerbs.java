@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import safekit.api.CommandFailed;
 import safekit.linux.process.ProcessEntry;
 import safekit.linux.process.ProcessTable;
 import safekit.linux.process.Signals;
@@ -13,7 +14,6 @@ import safekit.linux.regex.BadExpression;
 import safekit.node.errd.ProcessFilter;
 import safekit.node.home.Home;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 
 /**
  * Commands that list processes of this machine or end them, chosen by name and arguments. They

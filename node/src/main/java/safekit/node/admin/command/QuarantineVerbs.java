@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import safekit.api.CommandFailed;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.quarantine.Manifest;
@@ -24,7 +25,6 @@ import safekit.node.admin.supervision.Supervisor;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 import safekit.replication.quarantine.Quarantines;
 import safekit.replication.quarantine.Restorer;
 

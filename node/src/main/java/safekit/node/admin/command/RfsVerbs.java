@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import safekit.api.CommandFailed;
 import safekit.core.generation.PolicyMoments;
 import safekit.core.generation.SyncPolicy;
 import safekit.core.generation.Tuple;
@@ -21,7 +22,6 @@ import safekit.node.admin.warden.Records;
 import safekit.node.disk.DurableFile;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 import safekit.node.store.TupleFile;
 
 /**

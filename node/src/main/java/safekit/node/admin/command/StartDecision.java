@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.mirror.Command;
@@ -14,7 +15,6 @@ import safekit.node.admin.supervision.ModuleStates;
 import safekit.node.admin.supervision.Supervisor;
 import safekit.node.admin.warden.Records;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 import safekit.node.store.LogEntry;
 
 /**

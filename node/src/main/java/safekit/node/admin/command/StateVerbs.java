@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
+import safekit.api.CommandFailed;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.config.module.KnownResources;
@@ -25,7 +26,6 @@ import safekit.node.admin.warden.Records;
 import safekit.node.cluster.OwnNode;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 import safekit.node.store.ModuleLog;
 
 /**

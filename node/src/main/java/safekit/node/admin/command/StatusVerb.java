@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import safekit.api.CommandFailed;
 import safekit.core.compare.Difference;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.farm.MemberTable;
@@ -25,7 +26,6 @@ import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.home.Home;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 
 /**
  * The command {@code safekit status}: says who serves, whether the data is safe, what is wrong and

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import safekit.api.CommandFailed;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.service.Mode;
 import safekit.core.local.LocalMessage.Request;
@@ -15,7 +16,6 @@ import safekit.node.admin.warden.Records;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 import safekit.node.store.MaintenanceFiles;
 import safekit.node.store.UserSetting;
 

@@ -7,7 +7,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import safekit.node.local.CommandFailed;
+import safekit.api.CommandFailed;
 
 /** Reads a date as {@code secondforce -d} takes it. */
 final class SyncDate {

@@ -10,13 +10,13 @@ import java.util.function.Predicate;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
+import safekit.api.CommandFailed;
 import safekit.core.message.CommandText;
 import safekit.core.status.Condition;
 import safekit.core.status.Member;
 import safekit.core.upgrade.NodeReport;
 import safekit.node.home.Home;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 import safekit.node.systemd.ServiceManager;
 
 /**

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
@@ -20,7 +21,6 @@ import safekit.node.admin.supervision.StartMark;
 import safekit.node.admin.supervision.Supervisor;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 
 /**
  * The commands {@code waitstart}, {@code waitstop} and {@code waitstate}. They end with 0 when the

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.TimeoutException;
+import safekit.api.CommandFailed;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.service.Mode;
 import safekit.core.health.CheckedModule;
@@ -22,7 +23,6 @@ import safekit.node.admin.install.Modules;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterMembers;
 import safekit.node.home.Home;
-import safekit.node.local.CommandFailed;
 
 /**
  * Runs the health check of a module. In a first round all its nodes deliver their facts; in a

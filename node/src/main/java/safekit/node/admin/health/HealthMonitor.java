@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.farm.MemberTable;
 import safekit.core.health.HealthWatch;
@@ -19,7 +20,6 @@ import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterMembers;
 import safekit.node.home.Home;
-import safekit.node.local.CommandFailed;
 import safekit.node.problem.ProblemBoard;
 
 /**

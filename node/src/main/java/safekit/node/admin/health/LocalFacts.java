@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
+import safekit.api.CommandFailed;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.config.module.ModuleConfig;
@@ -24,7 +25,6 @@ import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
-import safekit.node.local.CommandFailed;
 
 /**
  * Collects this node's facts about a module. Each topic has its own thread and a deadline, so a

@@ -17,7 +17,7 @@ import safekit.linux.process.ScriptEnd;
 import safekit.linux.process.ScriptOutput;
 import safekit.linux.process.ScriptRunner;
 import safekit.node.home.ModuleHome;
-import safekit.node.local.Answer;
+import safekit.node.local.Reporter;
 import safekit.node.script.Scripts;
 
 /**
@@ -50,7 +50,7 @@ public final class CommandScript {
             String name,
             @Nullable ModuleConfig config,
             List<String> arguments,
-            Answer answer)
+            Reporter reporter)
             throws IOException {
         Path executable = Scripts.find(directory, name);
         User user = config == null ? null : config.user();
@@ -63,16 +63,16 @@ public final class CommandScript {
                     new Script(
                             executable,
                             arguments,
-                            Scripts.resolvedEnvironment(module, user, answer::error),
+                            Scripts.resolvedEnvironment(module, user, reporter::warn),
                             directory,
                             new ScriptOutput.ToFile(output, LONGEST_OUTPUT),
                             TIMEOUT,
                             GRACE);
-            int code = code(name, end(script, output, answer), answer);
+            int code = code(name, end(script, output, reporter), reporter);
             if (code != 0 && config != null) {
                 for (ScriptFormats.Defect defect :
                         new ScriptFormats(directory, config).of(executable)) {
-                    answer.error(
+                    reporter.warn(
                             "Error: %s\n    hint: %s".formatted(defect.what(), defect.remedy()));
                 }
             }
@@ -84,36 +84,36 @@ public final class CommandScript {
 
     /**
      * Passes the output on as it comes, until the script has ended. Kills the script when the
-     * caller has gone.
+     * operation is cancelled.
      */
-    private static ScriptEnd end(Script script, Path output, Answer answer) throws IOException {
+    private static ScriptEnd end(Script script, Path output, Reporter reporter) throws IOException {
         var end = new CompletableFuture<ScriptEnd>();
         try (InputStream written = Files.newInputStream(output)) {
             RunningScript running = ScriptRunner.start(script, _ -> {}, end::complete);
             while (!end.isDone()) {
-                answer.bytes(1, written.readAllBytes());
-                if (answer.isAbandoned()) {
+                reporter.scriptOutput(written.readAllBytes());
+                if (reporter.isCancelled()) {
                     running.kill();
                 }
                 LockSupport.parkNanos(LOOK_NANOS);
             }
-            answer.bytes(1, written.readAllBytes());
+            reporter.scriptOutput(written.readAllBytes());
         }
         return end.join();
     }
 
-    private static int code(String name, ScriptEnd end, Answer answer) {
+    private static int code(String name, ScriptEnd end, Reporter reporter) {
         return switch (end) {
             case ScriptEnd.Exited(int code) -> code;
             case ScriptEnd.TimedOut _ -> {
-                answer.error(
+                reporter.warn(
                         "the script %s is ended: it took longer than %d s"
                                 .formatted(name, TIMEOUT.toSeconds()));
                 yield ENDED;
             }
             case ScriptEnd.Killed _ -> ENDED;
             case ScriptEnd.NotStarted(String reason) -> {
-                answer.error("the script %s does not start: %s".formatted(name, reason));
+                reporter.warn("the script %s does not start: %s".formatted(name, reason));
                 yield NOT_STARTED;
             }
         };

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
 import safekit.core.config.Finding;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleReader;
@@ -18,8 +19,7 @@ import safekit.node.disk.FileTree;
 import safekit.node.errd.Systemctl;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
-import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
+import safekit.node.local.Reporter;
 
 /**
  * Does {@code config}, {@code confcheck}, {@code confinfo} and {@code deconfig}. The caller makes
@@ -71,12 +71,16 @@ public final class Configuration {
      * @param environment of the caller, for macros
      */
     public void config(
-            String name, Cluster cluster, Map<String, String> environment, User user, Answer answer)
+            String name,
+            Cluster cluster,
+            Map<String, String> environment,
+            User user,
+            Reporter reporter)
             throws IOException, CommandFailed {
         ModuleHome module = modules.required(name);
         ModuleConfig before = readable(module, environment);
-        script(module, module.current().resolve("bin"), "config", before, answer);
-        ModuleConfig config = checked(module, cluster, environment, answer);
+        script(module, module.current().resolve("bin"), "config", before, reporter);
+        ModuleConfig config = checked(module, cluster, environment, reporter);
         user.admit(module, config);
         ModuleConfig former = modules.readable(name);
         ActiveTree tree = new ActiveTree(module);
@@ -84,7 +88,7 @@ public final class Configuration {
         FileTree.copy(module.current().resolve("conf"), draft.resolve("conf"));
         FileTree.copy(module.current().resolve("bin"), draft.resolve("bin"));
         VirtualHosts.write(home, module, config, draft.resolve("bin"));
-        Wrappers.write(module, config, draft.resolve("bin"), answer::error);
+        Wrappers.write(module, config, draft.resolve("bin"), reporter::warn);
         DurableFile.write(draft.resolve("conf/safeconf.xml"), ModuleXml.print(config));
         // The values in userconfig.xml can be passwords.
         FileTree.copyAccess(module.userconfig(), draft.resolve("conf/safeconf.xml"));
@@ -93,7 +97,7 @@ public final class Configuration {
         tree.swap();
         boolean taken = false;
         try {
-            script(module, module.userBin(), "postconfig", config, answer);
+            script(module, module.userBin(), "postconfig", config, reporter);
             user.reconfigure();
             taken = true;
         } finally {
@@ -107,17 +111,17 @@ public final class Configuration {
             }
         }
         if (!user.equals(User.NOBODY)) {
-            ServiceNotices.changed(name, former, config).forEach(answer::line);
+            ServiceNotices.changed(name, former, config).forEach(reporter::step);
         }
     }
 
     /** Checks the configuration that administrators edit and returns it. Changes nothing. */
     public ModuleConfig confcheck(
-            String name, Cluster cluster, Map<String, String> environment, Answer answer)
+            String name, Cluster cluster, Map<String, String> environment, Reporter reporter)
             throws IOException, CommandFailed {
         ModuleHome module = modules.required(name);
-        ModuleConfig config = checked(module, cluster, environment, answer);
-        script(module, module.current().resolve("bin"), "confcheck", config, answer);
+        ModuleConfig config = checked(module, cluster, environment, reporter);
+        script(module, module.current().resolve("bin"), "confcheck", config, reporter);
         return config;
     }
 
@@ -143,17 +147,18 @@ public final class Configuration {
     }
 
     /** Removes the active configuration. The logs stay, and what the user wrote. */
-    public void deconfig(String name, Answer answer) throws IOException, CommandFailed {
+    public void deconfig(String name, Reporter reporter) throws IOException, CommandFailed {
         ModuleHome module = modules.required(name);
         ModuleConfig config = modules.readable(name);
         int code =
-                CommandScript.run(module, module.userBin(), "deconfig", config, List.of(), answer);
+                CommandScript.run(
+                        module, module.userBin(), "deconfig", config, List.of(), reporter);
         if (code != 0) {
-            answer.error("the script deconfig ended with " + code);
+            reporter.warn("the script deconfig ended with " + code);
         }
         FileTree.delete(module.active());
         new ActiveTree(module).forget();
-        ServiceNotices.leftDisabled(Systemctl.SYSTEM, config).forEach(answer::line);
+        ServiceNotices.leftDisabled(Systemctl.SYSTEM, config).forEach(reporter::step);
     }
 
     /**
@@ -172,12 +177,12 @@ public final class Configuration {
     }
 
     private ModuleConfig checked(
-            ModuleHome module, Cluster cluster, Map<String, String> environment, Answer answer)
+            ModuleHome module, Cluster cluster, Map<String, String> environment, Reporter reporter)
             throws IOException, CommandFailed {
         CheckedConfiguration candidate =
                 CheckedConfiguration.read(home, modules, module, cluster, environment);
         for (Finding finding : candidate.findings()) {
-            answer.error(finding.isError() ? errorLines(finding) : finding.text());
+            reporter.warn(finding.isError() ? errorLines(finding) : finding.text());
         }
         ModuleConfig config = candidate.usable();
         if (config == null) {
@@ -207,9 +212,9 @@ public final class Configuration {
             Path directory,
             String name,
             @Nullable ModuleConfig config,
-            Answer answer)
+            Reporter reporter)
             throws IOException, CommandFailed {
-        int code = CommandScript.run(module, directory, name, config, List.of(), answer);
+        int code = CommandScript.run(module, directory, name, config, List.of(), reporter);
         if (code != 0) {
             throw new CommandFailed("the script %s ended with %d".formatted(name, code));
         }

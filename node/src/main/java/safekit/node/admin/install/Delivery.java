@@ -9,13 +9,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.service.Mode;
 import safekit.node.disk.DurableFile;
 import safekit.node.disk.FileTree;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
-import safekit.node.local.CommandFailed;
 
 /**
  * The configuration of a module that another node has sent. It takes the place of the one that

@@ -16,12 +16,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
 import safekit.node.disk.DurableFile;
 import safekit.node.disk.FileTree;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
-import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
+import safekit.node.local.Reporter;
 
 /**
  * Keeps the last twenty configurations of each module that were applied, with their authors, as
@@ -138,7 +138,7 @@ public final class History {
      * @param date of the earlier configuration; null for the active one
      * @return whether anything has changed
      */
-    public boolean difference(ModuleHome module, @Nullable String date, Answer answer)
+    public boolean difference(ModuleHome module, @Nullable String date, Reporter reporter)
             throws IOException, CommandFailed {
         Path work = Files.createTempDirectory(module.home().var(), "diff");
         try {
@@ -156,7 +156,7 @@ public final class History {
                             .start();
             diff.getOutputStream().close();
             String text = new String(diff.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            answer.bytes(1, text.getBytes(StandardCharsets.UTF_8));
+            reporter.scriptOutput(text.getBytes(StandardCharsets.UTF_8));
             int code = diff.waitFor();
             if (code > 1) {
                 throw new CommandFailed("diff ended with " + code);

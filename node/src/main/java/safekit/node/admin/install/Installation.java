@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
 import safekit.core.config.Parsed;
 import safekit.core.config.xml.XmlBytes;
 import safekit.node.disk.DurableFile;
 import safekit.node.disk.FileTree;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
-import safekit.node.local.CommandFailed;
 import safekit.replication.quarantine.Quarantines;
 
 /** Does {@code safekit module install} and {@code module uninstall}. */

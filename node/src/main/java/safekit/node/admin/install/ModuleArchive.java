@@ -24,12 +24,12 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
+import safekit.api.CommandFailed;
 import safekit.linux.file.PathBytes;
 import safekit.node.admin.install.ArchiveEntries.Access;
 import safekit.node.disk.DurableFile;
 import safekit.node.disk.FileTree;
 import safekit.node.disk.PrivateFile;
-import safekit.node.local.CommandFailed;
 
 /**
  * Reads and writes {@code .safe} files. They are zip files with {@code conf/userconfig.xml} and

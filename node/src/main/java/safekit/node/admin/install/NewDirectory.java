@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import safekit.api.CommandFailed;
 import safekit.core.config.Finding;
 import safekit.core.config.Parsed;
 import safekit.core.config.module.FilledTemplate;
@@ -12,7 +13,6 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleReader;
 import safekit.core.config.module.OtherModule;
 import safekit.node.home.Home;
-import safekit.node.local.CommandFailed;
 
 /**
  * Finds out, before a module exists, whether {@code config} would refuse to replicate a directory.

@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import safekit.api.CommandFailed;
 import safekit.core.config.cluster.ClusterChange;
 import safekit.core.local.LocalMessage.Output;
 import safekit.core.local.LocalMessage.Request;
 import safekit.node.admin.command.ClusterVerbs;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 
 /**
  * Applies the cluster.xml that this node's administrator has edited on several nodes. First every

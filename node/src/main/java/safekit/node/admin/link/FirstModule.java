@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
 import safekit.core.config.cluster.Lan;
 import safekit.core.config.module.FilledTemplate;
 import safekit.core.init.TypedAnswers;
@@ -18,7 +19,6 @@ import safekit.node.cluster.ClusterCommands;
 import safekit.node.disk.DurableFile;
 import safekit.node.home.Home;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 
 /**
  * Does {@code init}: makes a module from a delivered one and the answers to a few questions, and

@@ -7,6 +7,7 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import safekit.api.CommandFailed;
 import safekit.core.config.HostAddress;
 import safekit.core.config.IpAddress;
 import safekit.core.init.TypedAnswers;
@@ -16,7 +17,6 @@ import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.OwnNode;
 import safekit.node.home.Home;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 
 /**
  * The answers that {@code init} has got so far. Each is checked on all nodes of the new module,

@@ -26,6 +26,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import safekit.api.CommandFailed;
 import safekit.core.delivery.Held;
 import safekit.core.farm.MemberTable;
 import safekit.core.local.LocalMessage.Output;
@@ -39,7 +40,6 @@ import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterMembers;
 import safekit.node.home.Home;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 
 /**
  * Gives this node the configurations of modules that the others got while it was off or cut off,

@@ -12,13 +12,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
 import safekit.core.delivery.Distribution;
 import safekit.core.delivery.Distribution.Step;
 import safekit.core.delivery.Held;
 import safekit.core.local.LocalMessage.Request;
 import safekit.node.admin.install.Delivery;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 
 /**
  * Gives the configuration that this node's administrator has edited to several nodes: to all of

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
 import safekit.core.bytes.Refusal;
 import safekit.core.bytes.Refused;
 import safekit.core.config.IpAddress;
@@ -20,7 +21,6 @@ import safekit.core.config.cluster.Node;
 import safekit.core.local.LocalMessage.Output;
 import safekit.core.local.LocalMessage.Request;
 import safekit.node.cluster.OwnNode;
-import safekit.node.local.CommandFailed;
 
 /**
  * Speaks with a node that has shown a code to its administrator, and finds out how it fits into the

@@ -6,11 +6,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import safekit.api.CommandFailed;
 import safekit.core.local.LocalMessage.Request;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.home.Home;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 
 /** Runs a read-only command on one node of the cluster and returns its output. Thread-safe. */
 public final class NodeQuery {

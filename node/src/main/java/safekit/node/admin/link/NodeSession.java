@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
 import safekit.core.local.LocalMessage;
 import safekit.core.local.LocalMessage.Output;
 import safekit.core.local.LocalMessage.Request;
 import safekit.node.cluster.Cluster;
 import safekit.node.home.Home;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 import safekit.node.local.MessageChannel;
 
 /**

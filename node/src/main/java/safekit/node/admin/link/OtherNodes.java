@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
 import safekit.core.bytes.Refusal;
 import safekit.core.bytes.Refused;
 import safekit.core.config.cluster.ClusterConfig;
@@ -17,7 +18,6 @@ import safekit.core.config.cluster.Node;
 import safekit.core.wire.ClusterKey;
 import safekit.node.cluster.Cluster;
 import safekit.node.home.Home;
-import safekit.node.local.CommandFailed;
 import safekit.node.local.MessageChannel;
 
 /** Reaches the daemons of the other nodes of a cluster. Immutable. */

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
 import safekit.core.base.ModuleState;
 import safekit.core.config.Spelling;
 import safekit.core.config.cluster.ClusterConfig;
@@ -21,7 +22,6 @@ import safekit.core.local.LocalMessage.Exit;
 import safekit.core.local.LocalMessage.Output;
 import safekit.core.local.LocalMessage.Request;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 import safekit.node.local.CommandGuard;
 
 /**

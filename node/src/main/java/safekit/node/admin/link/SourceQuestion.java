@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
+import safekit.api.CommandFailed;
 import safekit.core.init.DataSummary;
 import safekit.core.init.FirstStart;
 import safekit.core.init.TypedAnswers;
 import safekit.core.local.LocalMessage.Request;
 import safekit.node.cluster.Cluster;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 
 /**
  * The last step of {@code init} for a mirror: shows what each node has, finds out which one is the

@@ -10,13 +10,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
 import safekit.core.local.LocalMessage.Request;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.disk.DurableFile;
 import safekit.node.home.Home;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 
 /**
  * Finishes a change of the cluster that this node had begun to apply on several nodes when it was

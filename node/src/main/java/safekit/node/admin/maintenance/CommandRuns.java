@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import safekit.api.CommandFailed;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
@@ -18,8 +19,7 @@ import safekit.node.admin.install.Modules;
 import safekit.node.admin.supervision.ModuleStates;
 import safekit.node.errd.SystemdUnit;
 import safekit.node.home.ModuleHome;
-import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
+import safekit.node.local.Reporter;
 import safekit.node.store.MaintenanceFiles;
 
 /**
@@ -56,11 +56,12 @@ public record CommandRuns(Modules modules, ModuleStates states, MaintenanceKeepe
      *
      * @return the write-protected directories, over which the command needs an overlay
      */
-    public List<Path> begin(ModuleHome module, ProcessIdentity owner, String author, Answer answer)
+    public List<Path> begin(
+            ModuleHome module, ProcessIdentity owner, String author, Reporter reporter)
             throws IOException, CommandFailed {
         String name = module.name();
         ModuleConfig config = config(module);
-        DisplayState state = settled(name, answer);
+        DisplayState state = settled(name, reporter);
         if (state.state() == ModuleState.WAIT) {
             throw new CommandFailed(
                     ("%1$s is waiting and could start the application at any moment: stop it first"
@@ -77,11 +78,11 @@ public record CommandRuns(Modules modules, ModuleStates states, MaintenanceKeepe
                         ServiceGuard.ids(units, unit -> !unit.isActive() && !unit.isStarting()),
                         ServiceGuard.ids(units, unit -> !ServiceGuard.isEnabled(unit)));
         keeper.record(module, run);
-        if (settled(name, answer).state().serves() != state.state().serves()) {
+        if (settled(name, reporter).state().serves() != state.state().serves()) {
             throw new CommandFailed(name + " has just changed its role: run the command again");
         }
         if (state.state().serves()) {
-            answer.error(
+            reporter.warn(
                     "%s: %s. The command works on the live application.".formatted(name, state));
             return List.of();
         }
@@ -90,7 +91,7 @@ public record CommandRuns(Modules modules, ModuleStates states, MaintenanceKeepe
         for (Path directory : FreedDirectories.of(config)) {
             if (Fence.raised(directory)) {
                 fenced.add(directory);
-                answer.error(
+                reporter.warn(
                         "%s: %s. Changes in %s will be discarded."
                                 .formatted(name, state, directory));
             }
@@ -104,7 +105,7 @@ public record CommandRuns(Modules modules, ModuleStates states, MaintenanceKeepe
      *
      * @param succeeded whether the command exited with 0
      */
-    public void end(ModuleHome module, boolean succeeded, Restart restart, Answer answer)
+    public void end(ModuleHome module, boolean succeeded, Restart restart, Reporter reporter)
             throws IOException, CommandFailed {
         String name = module.name();
         RunRecord run = RunRecord.read(module);
@@ -114,7 +115,7 @@ public record CommandRuns(Modules modules, ModuleStates states, MaintenanceKeepe
         boolean mayRestart = succeeded;
         try {
             for (String unit : ServiceGuard.restore(module, run)) {
-                answer.error(
+                reporter.warn(
                         "%s: the command enabled %s. It is disabled again.".formatted(name, unit));
             }
             List<String> stopped = stoppedServices(module, run);
@@ -124,7 +125,7 @@ public record CommandRuns(Modules modules, ModuleStates states, MaintenanceKeepe
                         String.join(", ", stopped) + " is stopped",
                         mayRestart,
                         restart,
-                        answer);
+                        reporter);
                 mayRestart = false;
             }
         } finally {
@@ -132,7 +133,7 @@ public record CommandRuns(Modules modules, ModuleStates states, MaintenanceKeepe
         }
         String failure = awaitResumption(module);
         if (!failure.isEmpty() && mayRestart && serves(name)) {
-            restart(name, failure, true, restart, answer);
+            restart(name, failure, true, restart, reporter);
             boolean _ = keeper.reconcile();
             failure = awaitResumption(module);
         }
@@ -157,7 +158,8 @@ public record CommandRuns(Modules modules, ModuleStates states, MaintenanceKeepe
         return stopped;
     }
 
-    private void restart(String name, String why, boolean allowed, Restart restart, Answer answer)
+    private void restart(
+            String name, String why, boolean allowed, Restart restart, Reporter reporter)
             throws IOException, CommandFailed {
         if (!allowed) {
             throw new CommandFailed(
@@ -165,10 +167,10 @@ public record CommandRuns(Modules modules, ModuleStates states, MaintenanceKeepe
                                     + " not restarted. When the cause is fixed: safekit restart -m %1$s")
                             .formatted(name, why));
         }
-        answer.error("%s: %s. Restarting the application.".formatted(name, why));
-        DisplayState _ = settled(name, answer);
+        reporter.warn("%s: %s. Restarting the application.".formatted(name, why));
+        DisplayState _ = settled(name, reporter);
         restart.run();
-        if (!settled(name, answer).state().serves()) {
+        if (!settled(name, reporter).state().serves()) {
             throw new CommandFailed(
                     "%1$s: the application did not start. The reason: safekit why -m %1$s"
                             .formatted(name));
@@ -196,14 +198,14 @@ public record CommandRuns(Modules modules, ModuleStates states, MaintenanceKeepe
     }
 
     /** Waits for the end of a transition. */
-    private DisplayState settled(String name, Answer answer) throws IOException, CommandFailed {
+    private DisplayState settled(String name, Reporter reporter) throws IOException, CommandFailed {
         ModuleStates.Wanted stable = state -> state.substate() != Substate.Transient;
         if (stable.isReached(states.of(name))
-                || states.await(name, stable, QUIET_SECONDS, answer)) {
+                || states.await(name, stable, QUIET_SECONDS, reporter)) {
             return states.of(name);
         }
-        answer.error("%s: waiting for the end of %s.".formatted(name, states.of(name)));
-        if (!states.await(name, stable, SETTLE_SECONDS, answer)) {
+        reporter.warn("%s: waiting for the end of %s.".formatted(name, states.of(name)));
+        if (!states.await(name, stable, SETTLE_SECONDS, reporter)) {
             throw new CommandFailed(
                     "%s is still %s: safekit status shows why".formatted(name, states.of(name)));
         }

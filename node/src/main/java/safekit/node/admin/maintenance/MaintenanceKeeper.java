@@ -15,6 +15,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
 import safekit.core.base.DisplayState;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.service.Mode;
@@ -35,7 +36,6 @@ import safekit.node.admin.supervision.Supervisor;
 import safekit.node.cluster.ClusterMembers;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
-import safekit.node.local.CommandFailed;
 import safekit.node.problem.ProblemBoard;
 import safekit.node.store.MaintenanceFiles;
 

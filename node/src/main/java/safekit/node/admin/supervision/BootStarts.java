@@ -12,12 +12,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import safekit.api.CommandFailed;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.mirror.Order;
 import safekit.node.admin.install.Modules;
 import safekit.node.disk.DurableFile;
 import safekit.node.home.ModuleHome;
-import safekit.node.local.CommandFailed;
 import safekit.node.store.ExitCode;
 
 /**

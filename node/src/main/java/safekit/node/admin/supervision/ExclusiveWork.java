@@ -1,7 +1,7 @@
 package safekit.node.admin.supervision;
 
 import java.io.IOException;
-import safekit.node.local.CommandFailed;
+import safekit.api.CommandFailed;
 
 /**
  * Work on a module during which nothing else may happen to it: see {@link Supervisor#whileStopped}.

@@ -1,16 +1,18 @@
 package safekit.node.admin.supervision;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
 import safekit.core.local.LocalMessage.Output;
 import safekit.core.local.LocalMessage.Request;
 import safekit.node.home.Home;
-import safekit.node.local.CommandFailed;
 import safekit.node.local.LocalConnection;
 
 /**
@@ -43,6 +45,25 @@ public record ModuleCalls(Home home, Predicate<String> runs) {
             }
             return connection.ask(request, sink);
         }
+    }
+
+    /** Like {@link #askPatiently}, but returns the whole reply. */
+    public ModuleReply call(String name, Request request) throws IOException, CommandFailed {
+        var output = new ByteArrayOutputStream();
+        var errors = new ByteArrayOutputStream();
+        int code =
+                askPatiently(
+                        name,
+                        request,
+                        each -> (each.stream() == 1 ? output : errors).writeBytes(each.bytes()));
+        return new ModuleReply(
+                code,
+                output.toString(StandardCharsets.UTF_8),
+                errors.toString(StandardCharsets.UTF_8));
+    }
+
+    public ModuleReply call(String name, String... words) throws IOException, CommandFailed {
+        return call(name, Request.of("safeadmin", words));
     }
 
     /** Waits until the process of a module that was just started listens, or none runs. */

@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.network.Heart;
 import safekit.core.config.module.service.BootSetting;
 import safekit.node.admin.install.Modules;
 import safekit.node.home.ModuleHome;
-import safekit.node.local.CommandFailed;
 import safekit.node.setup.ModuleSetup;
 import safekit.node.store.UserSetting;
 

@@ -9,7 +9,7 @@ import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.local.LocalMessage.Request;
 import safekit.core.mirror.Phase;
-import safekit.node.local.Answer;
+import safekit.node.local.Reporter;
 import safekit.node.web.ModuleSight;
 
 /** Asks the processes of modules for their states. Thread-safe. */
@@ -105,10 +105,10 @@ public final class ModuleStates {
      * Waits until the state is reached. Returns false when the caller has gone or the time is over.
      * 0 seconds means no limit.
      */
-    public boolean await(String module, Wanted wanted, int seconds, Answer answer)
+    public boolean await(String module, Wanted wanted, int seconds, Reporter reporter)
             throws IOException {
         long end = System.nanoTime() + seconds * 1_000_000_000L;
-        while (!answer.isAbandoned()) {
+        while (!reporter.isAbandoned()) {
             if (wanted.isReached(of(module))) {
                 return true;
             }

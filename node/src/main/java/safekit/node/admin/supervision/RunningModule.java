@@ -5,16 +5,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import safekit.api.CommandFailed;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.StaticChange;
 import safekit.core.config.module.StaticChanges;
 import safekit.core.config.module.service.Mode;
+import safekit.core.local.LocalMessage.Output;
 import safekit.core.local.LocalMessage.Request;
 import safekit.node.admin.install.Configuration;
 import safekit.node.admin.install.Modules;
 import safekit.node.home.ModuleHome;
-import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
+import safekit.node.local.Reporter;
 import safekit.node.store.UserSetting;
 
 /** Lets a running module take over another configuration. */
@@ -23,14 +24,14 @@ public final class RunningModule implements Configuration.User {
 
     private final Modules modules;
     private final ModuleCalls questions;
-    private final Answer answer;
+    private final Reporter reporter;
     private final String name;
 
-    public RunningModule(String name, Modules modules, ModuleCalls questions, Answer answer) {
+    public RunningModule(String name, Modules modules, ModuleCalls questions, Reporter reporter) {
         this.name = name;
         this.modules = modules;
         this.questions = questions;
-        this.answer = answer;
+        this.reporter = reporter;
     }
 
     @Override
@@ -51,7 +52,7 @@ public final class RunningModule implements Configuration.User {
             reasons.add("the key of the module changes");
         }
         if (!reasons.isEmpty()) {
-            reasons.forEach(answer::error);
+            reasons.forEach(reporter::warn);
             throw refusal(name, "is running and cannot take this over");
         }
     }
@@ -72,7 +73,7 @@ public final class RunningModule implements Configuration.User {
     public void reset(List<String> switches, boolean failover) throws IOException, CommandFailed {
         for (String each : switches) {
             String value = each.equals(UserSetting.FAILOVER) && !failover ? "off" : "on";
-            if (questions.ask(name, Request.of("safeadmin", each, value), answer::pass) != 0) {
+            if (questions.ask(name, Request.of("safeadmin", each, value), this::warn) != 0) {
                 throw new CommandFailed("the module %s did not set %s back".formatted(name, each));
             }
         }
@@ -80,9 +81,15 @@ public final class RunningModule implements Configuration.User {
 
     @Override
     public void reconfigure() throws IOException, CommandFailed {
-        int code = questions.ask(name, Request.of("safeadmin", "config"), answer::pass);
+        int code = questions.ask(name, Request.of("safeadmin", "config"), this::warn);
         if (code != 0) {
             throw new CommandFailed("the module " + name + " did not take it over");
+        }
+    }
+
+    private void warn(Output output) {
+        if (!output.text().isBlank()) {
+            reporter.warn(output.text().stripTrailing());
         }
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.message.Message;
 import safekit.core.mirror.Order;
@@ -11,7 +12,6 @@ import safekit.core.volume.WrongVolume;
 import safekit.node.admin.install.Requirements;
 import safekit.node.admin.volume.Volumes;
 import safekit.node.home.ModuleHome;
-import safekit.node.local.CommandFailed;
 import safekit.node.store.ModuleLog;
 
 /**

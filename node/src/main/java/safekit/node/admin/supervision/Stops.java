@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
-import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
+import safekit.api.CommandFailed;
+import safekit.node.local.Reporter;
 
 /**
  * Knows which modules are about to stop. The command {@code stop} returns before the application
@@ -37,19 +37,19 @@ public final class Stops {
      *
      * @param command the command that waits, to be named to the user
      */
-    public void awaitEnd(String module, String command, Answer answer)
+    public void awaitEnd(String module, String command, Reporter reporter)
             throws IOException, CommandFailed {
         int before = orders.getOrDefault(module, 0);
         long begun = System.nanoTime();
         boolean told = false;
         while (isStopping(module)) {
-            if (answer.isAbandoned()) {
+            if (reporter.isAbandoned()) {
                 throw new CommandFailed("nobody waits for this command any more");
             }
             giveWay(module, command, before);
             if (!told && System.nanoTime() - begun > SILENT.toNanos()) {
                 told = true;
-                answer.error(
+                reporter.warn(
                         "the module %1$s is still stopping: %2$s waits for it (safekit log -m %1$s)"
                                 .formatted(module, command));
             }

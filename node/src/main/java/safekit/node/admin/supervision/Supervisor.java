@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
 import safekit.core.mirror.Order;
 import safekit.node.admin.install.Configuration;
 import safekit.node.admin.install.Modules;
@@ -25,7 +26,6 @@ import safekit.node.admin.warden.Cleaner;
 import safekit.node.admin.warden.StandIn;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
-import safekit.node.local.CommandFailed;
 import safekit.node.order.ModuleStart;
 import safekit.node.store.Incarnations;
 

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import safekit.api.CommandFailed;
 import safekit.core.compare.Difference;
 import safekit.core.compare.Differences;
 import safekit.core.farm.MemberTable;
@@ -14,7 +15,6 @@ import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterMembers;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
-import safekit.node.local.CommandFailed;
 import safekit.node.setup.KeptPair;
 
 /**

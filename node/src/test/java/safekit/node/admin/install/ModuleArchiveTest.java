@@ -21,8 +21,8 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import safekit.api.CommandFailed;
 import safekit.linux.file.PathBytes;
-import safekit.node.local.CommandFailed;
 
 /** Reads {@code .safe} files of other zip tools and of other versions. */
 class ModuleArchiveTest {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import safekit.api.CommandFailed;
 import safekit.core.bytes.Bytes;
 import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.cluster.ClusterReader;
@@ -26,7 +27,6 @@ import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterFiles;
 import safekit.node.home.Home;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 import safekit.node.local.MessageChannel;
 
 /** node1 applies a cluster.xml without node2, which listens on the loopback interface. */

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import safekit.api.CommandFailed;
 import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.cluster.ClusterReader;
 import safekit.core.local.LocalMessage;
@@ -32,7 +33,6 @@ import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterFiles;
 import safekit.node.home.Home;
 import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
 import safekit.node.local.MessageChannel;
 
 /** node1 gives commands, and node2 listens on the loopback interface. */

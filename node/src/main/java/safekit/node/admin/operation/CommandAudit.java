@@ -1,12 +1,10 @@
-package safekit.node.admin.command;
+package safekit.node.admin.operation;
 
-import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
+import safekit.api.Common;
 import safekit.node.admin.warden.Records;
-import safekit.node.local.Answer;
-import safekit.node.local.CommandFailed;
-import safekit.node.local.CommandGuard;
 
 /** Writes the start, the author and the exit code of a command to the command log. Thread-safe. */
 final class CommandAudit {
@@ -23,28 +21,29 @@ final class CommandAudit {
     }
 
     /** Runs the command between its two lines in the log, and returns its exit code. */
-    int run(Answer.Handler command, Invocation call, Answer answer)
-            throws IOException, CommandFailed {
-        long pid = call.number("pid", 0);
+    int run(Call call, IntSupplier command) {
+        long pid = call.get(Common.PID);
         boolean remote = call.author().contains("@");
         boolean tracked = !remote && pid != 0;
         if (tracked && !running.add(pid)) {
-            return CommandGuard.answer(command, call.request(), answer);
+            return command.getAsInt();
         }
-        String text = call.has("text") ? call.text("text") : call.verb();
-        String author = remote ? call.author() : call.peer();
-        records.commandStarted(
-                call.text("module").replace('\n', ','), pid, text + " (" + author + ")");
+        String text =
+                call.has(Common.COMMAND_LINE)
+                        ? call.get(Common.COMMAND_LINE)
+                        : call.operation().name();
+        String author = remote ? call.author() : call.caller().user();
+        records.commandStarted(call.arguments().moduleName(), pid, text + " (" + author + ")");
         int code = 1;
         try {
-            code = CommandGuard.answer(command, call.request(), answer);
+            code = command.getAsInt();
             return code;
         } finally {
             if (tracked) {
                 running.remove(pid);
             }
             // The step that rolls a refused command back succeeds, but the command has failed.
-            records.commandEnded(pid, call.has("rollback") ? Math.max(1, code) : code);
+            records.commandEnded(pid, call.has(Common.ROLLBACK) ? Math.max(1, code) : code);
         }
     }
 }

@@ -1,0 +1,7 @@
+package safekit.api;
+
+/** The result of an action that returns no data. */
+public record Done() implements Result {
+    @Override
+    public void print(Printer out) {}
+}

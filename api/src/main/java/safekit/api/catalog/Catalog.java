@@ -1,0 +1,48 @@
+package safekit.api.catalog;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import safekit.api.Operation;
+import safekit.core.base.Check;
+
+/** The list of all operations. */
+public final class Catalog {
+    private static final Map<String, Operation<?>> BY_NAME = new LinkedHashMap<>();
+
+    static {
+        add(MonitoringOperations.SUBJECT);
+        add(ControlOperations.SUBJECT);
+        add(JobOperations.SUBJECT);
+        add(MaintenanceOperations.SUBJECT);
+        add(SwitchOperations.SUBJECT);
+        add(UpgradeOperations.SUBJECT);
+        add(InitOperations.SUBJECT);
+        add(ModuleOperations.SUBJECT);
+        add(ClusterOperations.SUBJECT);
+        add(ReplicationOperations.SUBJECT);
+        add(QuarantineOperations.SUBJECT);
+        add(FarmOperations.SUBJECT);
+        add(ProcessOperations.SUBJECT);
+    }
+
+    private Catalog() {}
+
+    private static void add(Operation.Subject subject) {
+        for (Operation<?> operation : subject.operations()) {
+            if (BY_NAME.put(operation.name(), operation) != null) {
+                throw new Check.BrokenInvariant("two operations are named " + operation.name());
+            }
+        }
+    }
+
+    /** All operations, including those between daemons. */
+    public static List<Operation<?>> all() {
+        return List.copyOf(BY_NAME.values());
+    }
+
+    public static @Nullable Operation<?> find(String name) {
+        return BY_NAME.get(name);
+    }
+}

@@ -1,0 +1,2 @@
+/** The results of the operations on jobs. */
+package safekit.api.job;

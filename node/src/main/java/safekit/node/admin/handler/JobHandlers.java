@@ -1,0 +1,73 @@
+package safekit.node.admin.handler;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import safekit.api.Access;
+import safekit.api.CommandFailed;
+import safekit.api.Operation;
+import safekit.api.Problem;
+import safekit.api.Progress;
+import safekit.api.catalog.Catalog;
+import safekit.api.catalog.JobOperations;
+import safekit.api.job.JobList;
+import safekit.api.job.JobReport;
+import safekit.api.job.JobSummary;
+import safekit.node.admin.job.Job;
+import safekit.node.admin.job.Jobs;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Handlers;
+
+/** Shows and cancels jobs. */
+public record JobHandlers(Jobs jobs) {
+    private static final long PROGRESS_INTERVAL_MILLIS = 500;
+
+    public void register(Handlers handlers) {
+        handlers.add(JobOperations.LIST, _ -> new JobList(jobs.list()));
+        handlers.add(JobOperations.SHOW, call -> job(call).report());
+        handlers.add(JobOperations.WAIT, this::await);
+        handlers.addAction(JobOperations.CANCEL, this::cancel);
+    }
+
+    /** A job's output can quote configurations, so it takes the role that the job itself needed. */
+    private Job job(Call call) throws CommandFailed {
+        Job job = jobs.get(call.get(JobOperations.ID));
+        Operation<?> operation = Catalog.find(job.summary().operation());
+        if (operation != null) {
+            Access.check(call.caller(), operation.arguments());
+        }
+        return job;
+    }
+
+    private JobReport await(Call call) throws IOException, CommandFailed {
+        Job job = job(call);
+        try {
+            while (true) {
+                JobReport report = job.awaitEnd(PROGRESS_INTERVAL_MILLIS);
+                if (report.job().state() != JobSummary.State.RUNNING || call.isAbandoned()) {
+                    return report;
+                }
+                Progress progress = report.progress();
+                if (progress != null) {
+                    call.progress(progress);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("safeadmin is stopping");
+        }
+    }
+
+    private void cancel(Call call) throws CommandFailed {
+        Job job = job(call);
+        long id = job.summary().id();
+        if (!job.isRunning()) {
+            throw new CommandFailed(
+                            Problem.Code.CONFLICT, "the job %d has already ended".formatted(id))
+                    .advise("%s shows its outcome", "safekit job show " + id);
+        }
+        job.cancel();
+        call.step(
+                "The job %1$d is being cancelled. To see its outcome: safekit job wait %1$d"
+                        .formatted(id));
+    }
+}

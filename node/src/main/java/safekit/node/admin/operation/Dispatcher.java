@@ -1,0 +1,227 @@
+package safekit.node.admin.operation;
+
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.util.List;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+import safekit.api.Access;
+import safekit.api.Arguments;
+import safekit.api.Caller;
+import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.Operation;
+import safekit.api.Operation.Trait;
+import safekit.api.Problem;
+import safekit.api.Result;
+import safekit.api.Role;
+import safekit.api.catalog.Catalog;
+import safekit.core.local.LocalMessage.Request;
+import safekit.node.admin.job.Job;
+import safekit.node.admin.job.Jobs;
+import safekit.node.admin.warden.Records;
+import safekit.node.local.Answer;
+import safekit.node.local.CommandGuard;
+
+/** Authorizes, forwards, audits and runs the operation of each request. Thread-safe. */
+public final class Dispatcher {
+    private final Handlers handlers;
+    private final Jobs jobs;
+    private final Forwarder forwarder;
+    private final CommandAudit audit;
+    private final Runnable changed;
+
+    /**
+     * @param changed is run after each audited operation
+     */
+    public Dispatcher(
+            Handlers handlers, Jobs jobs, Forwarder forwarder, Records records, Runnable changed) {
+        this.handlers = handlers;
+        this.jobs = jobs;
+        this.forwarder = forwarder;
+        this.audit = new CommandAudit(records);
+        this.changed = changed;
+    }
+
+    /** Answers callers that have the role Admin by the way they have connected. */
+    public Answer.Handler entry(Caller.Origin origin) {
+        return (request, answer) -> {
+            answer.acknowledge();
+            return dispatch(new Caller(answer.peer(), Role.ADMIN, origin), request, answer);
+        };
+    }
+
+    // TRANSITIONAL: operations that have no handler yet take the old path.
+    public Answer.Handler entry(Caller.Origin origin, Answer.Handler old) {
+        return (request, answer) -> {
+            List<String> words = request.arguments();
+            Operation<?> operation = words.isEmpty() ? null : Catalog.find(words.getFirst());
+            boolean converted =
+                    operation != null
+                            && handlers.has(operation)
+                            && (operation.is(Trait.COORDINATES_NODES)
+                                    || words.stream().noneMatch(each -> each.startsWith("nodes=")));
+            return (converted ? entry(origin) : old).answer(request, answer);
+        };
+    }
+
+    // TRANSITIONAL
+    public int auditOld(Request request, Answer answer, IntSupplier command)
+            throws IOException, CommandFailed {
+        List<String> words = request.arguments();
+        var operation =
+                new Operation.Subject(Operation.Group.CONTROL)
+                        .action(words.getFirst(), Role.ADMIN)
+                        .add();
+        var arguments = Arguments.parse(operation, words.subList(1, words.size()));
+        var caller = new Caller(answer.peer(), Role.ADMIN, Caller.Origin.LOCAL);
+        return audit.run(new Call(arguments, caller, "/", request.environment(), answer), command);
+    }
+
+    /** Answers a request and returns its exit code. */
+    public int dispatch(Caller caller, Request request, Answer answer) {
+        Arguments<?> arguments;
+        try {
+            arguments = parse(request.arguments());
+        } catch (CommandFailed unreadable) {
+            answer.error("Error: " + unreadable.sentence());
+            return unreadable.exitCode();
+        }
+        var response = new Response(answer, arguments);
+        var call =
+                new Call(arguments, caller, request.directory(), request.environment(), response);
+        try {
+            Access.check(caller, arguments);
+        } catch (CommandFailed refused) {
+            return audited(call, () -> response.failure(refused));
+        }
+        try {
+            if (call.has(Common.NODES) && !call.operation().is(Trait.COORDINATES_NODES)) {
+                // Each node audits and runs its own part.
+                return attempt(call, () -> forwarder.forward(call, answer));
+            }
+        } catch (CommandFailed failed) {
+            return response.failure(failed);
+        }
+        if (!call.operation().isJob() || isDryRun(call)) {
+            return audited(call, () -> run(call, response));
+        }
+        Job job = jobs.start(call.operation().name(), arguments.moduleName(), call.author());
+        if (call.has(Common.DETACH)) {
+            int code = response.result(job.report());
+            inBackground(job, () -> audited(call, () -> runJob(call, job, null)));
+            return code;
+        }
+        return audited(call, () -> runJob(call, job, response));
+    }
+
+    private static Arguments<?> parse(List<String> words) throws CommandFailed {
+        if (words.isEmpty()) {
+            throw new CommandFailed(Problem.Code.INVALID_ARGUMENT, "the request holds no command");
+        }
+        Operation<?> operation = Catalog.find(words.getFirst());
+        if (operation == null) {
+            throw Handlers.unavailable(words.getFirst());
+        }
+        return Arguments.parse(operation, words.subList(1, words.size()));
+    }
+
+    private static boolean isDryRun(Call call) {
+        return call.operation().parameters().contains(Common.DRY_RUN) && call.has(Common.DRY_RUN);
+    }
+
+    private int audited(Call call, IntSupplier command) {
+        if (!call.operation().isAudited() || isDryRun(call)) {
+            return command.getAsInt();
+        }
+        int code = audit.run(call, command);
+        changed.run();
+        return code;
+    }
+
+    private int run(Call call, Response response) {
+        try {
+            return attempt(
+                    call,
+                    () -> {
+                        Result result = handlers.run(call, response::result);
+                        return call.operation().kind() == Operation.Kind.STREAM
+                                ? 0
+                                : response.result(result);
+                    });
+        } catch (CommandFailed failed) {
+            return response.failure(failed);
+        }
+    }
+
+    /**
+     * @param response null if nobody waits for the job
+     */
+    private int runJob(Call outside, Job job, @Nullable Response response) {
+        job.attach(response);
+        Call call = outside.reportingTo(job);
+        Result result;
+        try {
+            result = attempt(call, () -> handlers.run(call, _ -> {}));
+        } catch (CommandFailed failed) {
+            job.fail(failed.problem());
+            return response == null ? failed.exitCode() : response.failure(failed);
+        }
+        Handler.Action followUp = call.followUp();
+        if (followUp == null) {
+            job.complete(result);
+        } else {
+            job.attach(null);
+            inBackground(job, () -> follow(call, job, followUp, result));
+        }
+        return response == null ? result.exitCode() : response.result(result);
+    }
+
+    private static void follow(Call call, Job job, Handler.Action followUp, Result result) {
+        try {
+            job.complete(
+                    attempt(
+                            call,
+                            () -> {
+                                followUp.run(call);
+                                return result;
+                            }));
+        } catch (CommandFailed failed) {
+            job.fail(failed.problem());
+        }
+    }
+
+    private static void inBackground(Job job, Runnable work) {
+        try {
+            Thread.ofPlatform().name("job " + job.summary().id()).daemon().start(work);
+        } catch (OutOfMemoryError noThread) {
+            job.fail(Problem.of(Problem.Code.BUSY, "safeadmin cannot start another thread"));
+        }
+    }
+
+    private interface Work<T> {
+        T run() throws IOException, CommandFailed;
+    }
+
+    /** Turns every way in which the work can fail into a problem. */
+    private static <T> T attempt(Call call, Work<T> work) throws CommandFailed {
+        try {
+            return work.run();
+        } catch (IOException e) {
+            throw new CommandFailed(Problem.Code.FAILED, describe(e));
+        } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError bug) {
+            throw CommandGuard.failure(call.operation().name(), bug);
+        }
+    }
+
+    /** The message of a file system exception is often only the name of the file. */
+    private static String describe(IOException e) {
+        String message = e.getMessage();
+        if (message == null) {
+            return e.toString();
+        }
+        return e instanceof FileSystemException
+                ? e.getClass().getSimpleName() + ": " + message
+                : message;
+    }
+}

@@ -1,0 +1,93 @@
+package safekit.node.admin.operation;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import safekit.api.Arguments;
+import safekit.api.CommandFailed;
+import safekit.api.Done;
+import safekit.api.Operation;
+import safekit.api.Problem;
+import safekit.api.Result;
+import safekit.core.base.Check;
+
+/** The handler of each operation. All are registered before the first request arrives. */
+public final class Handlers {
+    private final Map<String, Entry> entries = new HashMap<>();
+    private final Map<String, List<Handler.Action>> guards = new HashMap<>();
+
+    /** A handler of any kind. A stream emits its items and returns {@link Done}. */
+    private interface Entry {
+        Result run(Call call, Consumer<Result> items) throws IOException, CommandFailed;
+    }
+
+    public <R extends Result> void add(Operation<R> operation, Handler<R> handler) {
+        Check.that(operation.kind() != Operation.Kind.STREAM, "a stream needs addStream");
+        put(operation, (call, _) -> handler.run(call));
+    }
+
+    public void addAction(Operation<Done> operation, Handler.Action handler) {
+        add(
+                operation,
+                call -> {
+                    handler.run(call);
+                    return new Done();
+                });
+    }
+
+    public <R extends Result> void addStream(Operation<R> operation, Handler.Stream<R> handler) {
+        Check.that(operation.kind() == Operation.Kind.STREAM, "only a stream emits items");
+        put(
+                operation,
+                (call, items) -> {
+                    handler.run(call, items::accept);
+                    return new Done();
+                });
+    }
+
+    private void put(Operation<?> operation, Entry entry) {
+        Check.that(entries.put(operation.name(), entry) == null, "an operation has one handler");
+    }
+
+    /** Lets an operation run only if this check does not fail. */
+    public void guard(Operation<?> operation, Handler.Action check) {
+        guards.computeIfAbsent(operation.name(), _ -> new ArrayList<>()).add(check);
+    }
+
+    public boolean has(Operation<?> operation) {
+        return entries.containsKey(operation.name());
+    }
+
+    /**
+     * Runs an operation on this node as a step of another one, which the dispatcher has already
+     * authorized and audited.
+     */
+    public <R extends Result> R invoke(Arguments<R> arguments, Call parent)
+            throws IOException, CommandFailed {
+        Operation<R> operation = arguments.operation();
+        Check.that(operation.kind() != Operation.Kind.STREAM, "a stream cannot be a step");
+        return operation.resultType().cast(run(parent.nested(arguments), _ -> {}));
+    }
+
+    Result run(Call call, Consumer<Result> items) throws IOException, CommandFailed {
+        String name = call.operation().name();
+        Entry entry = entries.get(name);
+        if (entry == null) {
+            throw unavailable(name);
+        }
+        call.arguments().validate();
+        for (Handler.Action check : guards.getOrDefault(name, List.of())) {
+            check.run(call);
+        }
+        return entry.run(call, items);
+    }
+
+    /** Other nodes recognize this text when they ask for something that a version lacks. */
+    static CommandFailed unavailable(String name) {
+        return new CommandFailed(
+                Problem.Code.UNSUPPORTED, name + " is not available in this version");
+    }
+}
