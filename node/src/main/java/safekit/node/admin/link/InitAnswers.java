@@ -97,7 +97,7 @@ record InitAnswers(
         }
         List<String> peer =
                 given.containsKey("peer")
-                        ? SeveralNodes.named(text("peer"), cluster.config())
+                        ? NodeNames.parse(text("peer"), cluster.config())
                         : List.of();
         return all.stream()
                 .filter(node -> node.equals(cluster.ownNode()) || peer.contains(node))

@@ -133,7 +133,7 @@ public final class NodeOrders implements Answer.Handler, AutoCloseable {
     private int on(String nodes, Request command, Answer answer) throws IOException, CommandFailed {
         Cluster now = clusters.required();
         refuseOwnKeys(command);
-        List<String> named = SeveralNodes.named(nodes, now.config());
+        List<String> named = NodeNames.parse(nodes, now.config());
         var sessions = new NodeSession.Opener(home, now, here, answer.peer());
         return switch (command.arguments().getFirst()) {
             case DELIVER -> new ModuleDelivery(sessions, modules, off).run(named, command, answer);

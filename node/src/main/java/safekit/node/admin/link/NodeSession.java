@@ -1,10 +1,13 @@
 package safekit.node.admin.link;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.api.Problem;
 import safekit.core.local.LocalMessage;
 import safekit.core.local.LocalMessage.Output;
 import safekit.core.local.LocalMessage.Request;
@@ -12,11 +15,12 @@ import safekit.node.cluster.Cluster;
 import safekit.node.home.Home;
 import safekit.node.local.Answer;
 import safekit.node.local.MessageChannel;
+import safekit.node.local.Reporter;
 
 /**
  * Runs commands on one node of the cluster, this one or another, so that callers treat both alike.
  */
-interface NodeSession extends AutoCloseable {
+public interface NodeSession extends AutoCloseable {
     /**
      * Runs the request on the node, passes its output to {@code sink} as it comes, and returns the
      * exit code.
@@ -47,6 +51,37 @@ interface NodeSession extends AutoCloseable {
         };
     }
 
+    /** Reports a node's standard output as steps, and its standard error as warnings. */
+    static Consumer<Output> relay(Reporter reporter) {
+        return output -> {
+            String text = output.text();
+            String lines = text.endsWith("\n") ? text.substring(0, text.length() - 1) : text;
+            if (!text.isEmpty() && output.stream() == 1) {
+                reporter.step(lines);
+            } else if (!text.isEmpty()) {
+                reporter.warn(lines);
+            }
+        };
+    }
+
+    /**
+     * Runs the request on the node and returns its standard output. If it does not succeed, this
+     * fails with what the node has written to standard error.
+     */
+    default String call(Request request) throws IOException, CommandFailed {
+        var out = new ByteArrayOutputStream();
+        var errors = new ByteArrayOutputStream();
+        int code =
+                ask(
+                        request,
+                        output -> (output.stream() == 1 ? out : errors).writeBytes(output.bytes()));
+        if (code != 0) {
+            String reason = errors.toString(StandardCharsets.UTF_8).strip();
+            throw new CommandFailed(Problem.Code.FAILED, reason.replaceFirst("^Error: ", ""));
+        }
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
     /** Opens sessions for a user of this node. */
     final class Opener {
         private final Cluster cluster;
@@ -57,7 +92,8 @@ interface NodeSession extends AutoCloseable {
         /**
          * @param here runs a command on this node
          */
-        Opener(Home home, Cluster cluster, Answer.Handler here, String user) throws CommandFailed {
+        public Opener(Home home, Cluster cluster, Answer.Handler here, String user)
+                throws CommandFailed {
             this.cluster = cluster;
             this.others = new OtherNodes(home, cluster);
             this.here = here;
@@ -65,21 +101,21 @@ interface NodeSession extends AutoCloseable {
         }
 
         /** The name of this node. */
-        String ownNode() {
+        public String ownNode() {
             return cluster.ownNode();
         }
 
-        boolean isHere(String node) {
+        public boolean isHere(String node) {
             return node.equals(ownNode());
         }
 
         /** Whether a node has the same addresses as one that another opener reaches. */
-        boolean meets(String node, Opener other, String itsNode) {
+        public boolean meets(String node, Opener other, String itsNode) {
             return others.addresses(node).equals(other.others.addresses(itsNode));
         }
 
         /** The user, as the logs of other nodes name it. */
-        String author() {
+        public String author() {
             return user + "@" + cluster.ownNode();
         }
 
@@ -87,7 +123,7 @@ interface NodeSession extends AutoCloseable {
          * Opens a session with the node. Fails with a sentence that names the node when it does not
          * answer.
          */
-        NodeSession open(String node) throws CommandFailed {
+        public NodeSession open(String node) throws CommandFailed {
             return isHere(node) ? here(here, user) : new There(others.connect(node), this);
         }
     }

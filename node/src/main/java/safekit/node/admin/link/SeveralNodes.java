@@ -2,21 +2,14 @@ package safekit.node.admin.link;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.core.base.ModuleState;
-import safekit.core.config.Spelling;
-import safekit.core.config.cluster.ClusterConfig;
-import safekit.core.config.cluster.Lan;
-import safekit.core.config.cluster.Node;
 import safekit.core.local.LocalMessage;
 import safekit.core.local.LocalMessage.Exit;
 import safekit.core.local.LocalMessage.Output;
@@ -34,64 +27,10 @@ final class SeveralNodes {
     /** The exit code for a node that does not answer, as when safeadmin does not run here. */
     static final int NOT_REACHED = 3;
 
-    private static final String ALL = "*";
-
-    /** Scripts for SafeKit 8 begin a list with {@code [http:9500]} or {@code [https]}. */
-    private static final Pattern PROTOCOL = Pattern.compile("(?i)^\\s*\\[https?(:\\d+)?\\]\\s*,");
-
-    private static final Pattern URL = Pattern.compile("(?i)https?://(\\[.+\\]|[^:/]+)(:\\d+)?/?");
-
     private final NodeSession.Opener sessions;
 
     SeveralNodes(NodeSession.Opener sessions) {
         this.sessions = sessions;
-    }
-
-    /**
-     * The nodes that a list such as {@code node1,node2} names; {@code *} means all. A node may also
-     * be given by its address in cluster.xml, or by a URL with one of the two.
-     */
-    static List<String> named(String list, ClusterConfig config) throws CommandFailed {
-        if (list.strip().equals(ALL)) {
-            return config.nodes();
-        }
-        var names = new LinkedHashSet<String>();
-        for (String each : PROTOCOL.matcher(list).replaceFirst("").split(",", -1)) {
-            names.add(node(each.strip(), config));
-        }
-        return List.copyOf(names);
-    }
-
-    private static String node(String given, ClusterConfig config) throws CommandFailed {
-        Matcher url = URL.matcher(given);
-        String name = (url.matches() ? url.group(1) : given).replaceFirst("^\\[(.*)\\]$", "$1");
-        if (name.isEmpty()) {
-            throw new CommandFailed("-H names no node: name nodes of this cluster, or \"*\"");
-        }
-        for (Lan lan : config.lans()) {
-            for (Node node : lan.nodes()) {
-                boolean meant =
-                        name.equalsIgnoreCase(node.name())
-                                || name.equalsIgnoreCase(node.address().host());
-                if (meant) {
-                    return node.name();
-                }
-            }
-        }
-        if (url.matches()) {
-            throw new CommandFailed(
-                    ("'%s' is no node of this cluster. Other servers are reached by a web service, which"
-                                    + " this version does not have: type the command there")
-                            .formatted(given));
-        }
-        String hint = Spelling.hint(name, config.nodes());
-        throw new CommandFailed(
-                "the cluster has no node '%s'; %s"
-                        .formatted(
-                                name,
-                                hint.isEmpty()
-                                        ? "it has " + String.join(", ", config.nodes())
-                                        : hint));
     }
 
     /**

@@ -121,7 +121,7 @@ class NodeOrdersTest {
                 };
         var orders = new SeveralNodes(new NodeSession.Opener(HOME, cluster(key), here, "anna"));
         return orders.run(
-                SeveralNodes.named(nodes, config),
+                NodeNames.parse(nodes, config),
                 new Request("", "/tmp", Map.of("A", "b"), List.of("state", "module=db")),
                 new Answer(screen, () -> "anna"));
     }
@@ -272,21 +272,21 @@ class NodeOrdersTest {
 
     @Test
     void nodes_are_given_as_people_type_them() throws CommandFailed {
-        assertThat(SeveralNodes.named(" * ", config)).containsExactly("node1", "node2", "node3");
-        assertThat(SeveralNodes.named("Node2, 127.0.0.3,node2", config))
+        assertThat(NodeNames.parse(" * ", config)).containsExactly("node1", "node2", "node3");
+        assertThat(NodeNames.parse("Node2, 127.0.0.3,node2", config))
                 .containsExactly("node2", "node3");
         for (String list :
                 List.of(
                         "[http:9500],127.0.0.2,127.0.0.3",
                         "[HTTPS] , node2,node3",
                         "http://127.0.0.2:9010,https://node3/")) {
-            assertThat(SeveralNodes.named(list, config)).containsExactly("node2", "node3");
+            assertThat(NodeNames.parse(list, config)).containsExactly("node2", "node3");
         }
-        assertThatThrownBy(() -> SeveralNodes.named("noed2", config))
+        assertThatThrownBy(() -> NodeNames.parse("noed2", config))
                 .hasMessage("the cluster has no node 'noed2'; did you mean 'node2'?");
-        assertThatThrownBy(() -> SeveralNodes.named("node1,", config))
+        assertThatThrownBy(() -> NodeNames.parse("node1,", config))
                 .hasMessageStartingWith("-H names no node");
-        assertThatThrownBy(() -> SeveralNodes.named("http://10.0.0.1:9010", config))
+        assertThatThrownBy(() -> NodeNames.parse("http://10.0.0.1:9010", config))
                 .hasMessageContaining("a web service, which this version does not have");
     }
 }
