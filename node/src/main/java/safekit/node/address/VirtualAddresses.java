@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.address.AddressConfig;
 import safekit.core.config.module.address.InterfaceConfig;
 import safekit.core.config.module.address.VirtualIp;
@@ -108,6 +109,18 @@ public final class VirtualAddresses implements Addresses {
         this.names = names;
         this.ignored = ignored;
         this.log = log;
+    }
+
+    /**
+     * Removes the virtual IP addresses of this configuration, if there is one. No process of the
+     * module may run or start meanwhile.
+     */
+    public static void removeAll(ModuleHome module, @Nullable ModuleConfig config)
+            throws IOException {
+        VirtualIp vip = config == null ? null : config.vip();
+        if (vip != null) {
+            left(module, vip, _ -> {}).drop();
+        }
     }
 
     /**

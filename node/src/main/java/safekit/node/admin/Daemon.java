@@ -68,6 +68,7 @@ import safekit.node.admin.supervision.Stops;
 import safekit.node.admin.supervision.Supervisor;
 import safekit.node.admin.supervision.VolumeWatch;
 import safekit.node.admin.table.KnownNodes;
+import safekit.node.admin.table.LocalModules;
 import safekit.node.admin.table.MirrorPairs;
 import safekit.node.admin.table.ModuleConditions;
 import safekit.node.admin.warden.Cleaner;
@@ -270,13 +271,12 @@ final class Daemon implements AutoCloseable {
         problems.addSource("the quarantines", quarantines::problems);
         new WhatIfVerb(modules, supervisor, states, records).register(commands);
         var current = new CurrentMembers(new NodeQuery(home, cluster, here)::ask);
-        var status =
-                new StatusVerb(
-                        home, modules, cluster, nodes, conditions, supervisor.questions(), current);
+        var local = new LocalModules(modules, conditions, supervisor.questions());
+        var status = new StatusVerb(home, modules, cluster, nodes, local, current);
         status.register(commands);
-        new UpgradeVerbs(home, status, bootStarts::awaits).register(commands);
+        new UpgradeVerbs(home, local, bootStarts::awaits).register(commands);
         new MaintenanceVerbs(modules, states, maintenance, members).register(commands);
-        new DrainVerbs(modules, states, maintenance, members, status).register(commands);
+        new DrainVerbs(modules, states, maintenance, members, local).register(commands);
         new WhyVerb(modules, records).register(commands);
         new StateVerbs(modules, supervisor, states, records, members::refused).register(commands);
     }

@@ -42,18 +42,9 @@ public final class AddressVerbs {
 
     private void remove(Invocation call, Answer answer) throws IOException, CommandFailed {
         ModuleHome module = modules.requiredActive(call.module());
-        supervisor.whileStopped(module.name(), () -> remove(module, modules.active(module.name())));
-    }
-
-    /**
-     * Removes the virtual addresses of this configuration. No process of the module may run or
-     * start meanwhile.
-     */
-    static void remove(ModuleHome module, @Nullable ModuleConfig config) throws IOException {
-        VirtualIp vip = of(config);
-        if (vip != null) {
-            VirtualAddresses.left(module, vip, line -> {}).drop();
-        }
+        supervisor.whileStopped(
+                module.name(),
+                () -> VirtualAddresses.removeAll(module, modules.active(module.name())));
     }
 
     private static @Nullable VirtualIp of(@Nullable ModuleConfig config) {

@@ -17,6 +17,7 @@ import safekit.core.status.ReportedProblem;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.maintenance.MaintenanceKeeper;
 import safekit.node.admin.supervision.ModuleStates;
+import safekit.node.admin.table.LocalModules;
 import safekit.node.cluster.ClusterMembers;
 import safekit.node.local.Answer;
 
@@ -26,7 +27,7 @@ public record DrainVerbs(
         ModuleStates states,
         MaintenanceKeeper keeper,
         ClusterMembers members,
-        StatusVerb status) {
+        LocalModules local) {
     private static final Duration MOVE_TIMEOUT = Duration.ofMinutes(15);
 
     /** What the other nodes report can be some seconds old, so a refusal is not final at once. */
@@ -83,7 +84,7 @@ public record DrainVerbs(
 
     private DrainPlan plan() throws IOException {
         var all = new ArrayList<DrainPlan.Module>();
-        for (Member.ConfiguredModule each : status.own()) {
+        for (Member.ConfiguredModule each : local.now()) {
             Condition here = each.condition();
             if (here != null) {
                 all.add(

@@ -18,12 +18,14 @@ import safekit.api.CommandFailed;
 import safekit.core.compare.Difference;
 import safekit.core.compare.ModuleIds;
 import safekit.core.config.module.ModuleConfig;
+import safekit.node.address.VirtualAddresses;
 import safekit.node.admin.install.Configuration;
 import safekit.node.admin.install.FreedDirectories;
 import safekit.node.admin.install.History;
 import safekit.node.admin.install.Installation;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.install.PortList;
+import safekit.node.admin.install.RetainedQuarantines;
 import safekit.node.admin.supervision.RunningModule;
 import safekit.node.admin.supervision.Stops;
 import safekit.node.admin.supervision.Supervisor;
@@ -244,7 +246,7 @@ public final class InstallVerbs {
                     }
                     ModuleHome module = modules.required(name);
                     Path keyless = installation.uninstall(name, directories);
-                    QuarantineVerbs.reportKept(module, answer);
+                    RetainedQuarantines.report(module, answer);
                     if (keyless != null) {
                         answer.error(
                                 ("%s does not hold the key of the module: to install it again, copy"
@@ -299,7 +301,7 @@ public final class InstallVerbs {
                             Configuration.User.NOBODY,
                             answer);
                     history.keep(module, call.author());
-                    AddressVerbs.remove(module, before);
+                    VirtualAddresses.removeAll(module, before);
                     UserSetting.reset(module);
                     supervisor.settings().bootConfigured(module);
                     List<Path> now = FreedDirectories.of(modules.active(name));
@@ -465,7 +467,7 @@ public final class InstallVerbs {
         List<Path> directories = FreedDirectories.of(before);
         supervisor.configurationChanged(name, false);
         try {
-            AddressVerbs.remove(module, before);
+            VirtualAddresses.removeAll(module, before);
             FreedDirectories.open(module, directories);
             configuration.deconfig(name, answer);
             KeptPair.forget(module);

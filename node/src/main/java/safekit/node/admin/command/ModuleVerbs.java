@@ -17,6 +17,7 @@ import safekit.core.local.LocalMessage.Request;
 import safekit.core.mirror.Command;
 import safekit.core.mirror.Order;
 import safekit.node.admin.install.Modules;
+import safekit.node.admin.operation.DateArgument;
 import safekit.node.admin.supervision.BootStarts;
 import safekit.node.admin.supervision.Endings;
 import safekit.node.admin.supervision.ModuleStates;
@@ -88,7 +89,7 @@ public final class ModuleVerbs {
      * were modified after a date.
      */
     private int secondForce(Invocation call, Answer answer) throws IOException, CommandFailed {
-        long since = SyncDate.parse(call.required("date"), ZoneId.systemDefault());
+        long since = DateArgument.parse(call.required("date"), ZoneId.systemDefault());
         if (since <= 0) {
             throw new CommandFailed("'%s' is before 1970".formatted(call.text("date")));
         }

@@ -71,16 +71,6 @@ public final class QuarantineVerbs {
         return problems;
     }
 
-    /** Reports the quarantines that remain after a module was uninstalled. */
-    static void reportKept(ModuleHome module, Answer answer) {
-        if (Files.exists(module.quarantine())) {
-            answer.line(
-                    ("The quarantines of %s stay in %s. To restore or purge them, install the"
-                                    + " module again.")
-                            .formatted(module.name(), module.quarantine()));
-        }
-    }
-
     private void acknowledge(Invocation call, Answer answer) throws IOException, CommandFailed {
         Quarantines all = of(call);
         boolean every = !call.has("id") || call.text("id").equals(ALL);

@@ -25,6 +25,7 @@ import safekit.node.admin.supervision.Supervisor;
 import safekit.node.admin.warden.Records;
 import safekit.node.cluster.OwnNode;
 import safekit.node.home.ModuleHome;
+import safekit.node.home.ProductVersion;
 import safekit.node.local.Answer;
 import safekit.node.store.ModuleLog;
 
@@ -78,7 +79,7 @@ public final class StateVerbs {
         ModuleHome home = module == null ? null : modules.required(module);
         answer.line("Host: " + OwnNode.hostName());
         answer.line("OS: " + operatingSystem());
-        answer.line("SafeKit: " + version());
+        answer.line("SafeKit: " + ProductVersion.running());
         answer.line("License: " + LICENSE);
         if (home != null) {
             script(home, "level", answer);
@@ -292,11 +293,5 @@ public final class StateVerbs {
             }
         }
         return kernel;
-    }
-
-    /** The version of this safeadmin. */
-    static String version() {
-        String version = StateVerbs.class.getPackage().getImplementationVersion();
-        return version == null ? "development" : version;
     }
 }

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import safekit.api.CommandFailed;
 import safekit.core.compare.Difference;
-import safekit.core.config.module.ModuleConfig;
 import safekit.core.farm.MemberTable;
 import safekit.core.status.Condition;
 import safekit.core.status.Judgement;
@@ -18,10 +17,8 @@ import safekit.core.status.StatusJson;
 import safekit.core.status.StatusReport;
 import safekit.node.admin.health.CurrentMembers;
 import safekit.node.admin.install.Modules;
-import safekit.node.admin.supervision.ModuleCalls;
-import safekit.node.admin.supervision.PulseRequests;
 import safekit.node.admin.table.KnownNodes;
-import safekit.node.admin.table.ModuleConditions;
+import safekit.node.admin.table.LocalModules;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.home.Home;
@@ -36,8 +33,7 @@ public final class StatusVerb {
     private final Modules modules;
     private final ClusterCommands cluster;
     private final KnownNodes nodes;
-    private final ModuleConditions conditions;
-    private final ModuleCalls questions;
+    private final LocalModules local;
     private final CurrentMembers current;
 
     public StatusVerb(
@@ -45,23 +41,21 @@ public final class StatusVerb {
             Modules modules,
             ClusterCommands cluster,
             KnownNodes nodes,
-            ModuleConditions conditions,
-            ModuleCalls questions,
+            LocalModules local,
             CurrentMembers current) {
         this.current = current;
         this.home = home;
         this.modules = modules;
         this.cluster = cluster;
         this.nodes = nodes;
-        this.conditions = conditions;
-        this.questions = questions;
+        this.local = local;
     }
 
     public void register(Commands commands) {
         commands.query("status", this::status);
         commands.look(
                 CurrentMembers.REQUEST,
-                (_, answer) -> MemberText.print(self("")).forEach(answer::line));
+                (_, answer) -> MemberText.print(local.asMember("")).forEach(answer::line));
     }
 
     private int status(Invocation call, Answer answer) throws IOException, CommandFailed {
@@ -79,7 +73,7 @@ public final class StatusVerb {
     /** Before it reports that all is well, it has the other nodes confirm that. */
     private StatusReport report(Cluster applied) throws IOException, CommandFailed {
         var checked = new TreeMap<String, Member>();
-        checked.put(applied.ownNode(), self(applied.ownNode()));
+        checked.put(applied.ownNode(), local.asMember(applied.ownNode()));
         StatusReport report = report(applied, checked);
         var others = new ArrayList<>(applied.config().nodes());
         others.remove(applied.ownNode());
@@ -88,14 +82,6 @@ public final class StatusVerb {
         }
         checked.putAll(current.ask(others));
         return report(applied, checked);
-    }
-
-    /** This node at this moment. */
-    private Member self(String name) throws IOException {
-        conditions.refreshProblems();
-        Map<String, String> running =
-                PulseRequests.ask(questions, modules.configured(), conditions::unanswered);
-        return new Member(name, "", own(running), conditions.problems(running));
     }
 
     /**
@@ -132,27 +118,6 @@ public final class StatusVerb {
                     new Member.ConfiguredModule(
                             module.name(), module.mode(), Condition.parse(words)));
         }
-        return known;
-    }
-
-    /** The modules of this node, each with its condition at this moment. */
-    List<Member.ConfiguredModule> own() throws IOException {
-        return own(PulseRequests.ask(questions, modules.configured(), _ -> ""));
-    }
-
-    private List<Member.ConfiguredModule> own(Map<String, String> running) {
-        var known = new ArrayList<Member.ConfiguredModule>();
-        conditions
-                .now(running)
-                .forEach(
-                        (name, condition) -> {
-                            ModuleConfig config = modules.readable(name);
-                            if (config != null) {
-                                known.add(
-                                        new Member.ConfiguredModule(
-                                                name, config.mode(), condition));
-                            }
-                        });
         return known;
     }
 

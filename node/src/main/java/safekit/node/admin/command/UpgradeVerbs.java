@@ -15,7 +15,9 @@ import safekit.core.message.CommandText;
 import safekit.core.status.Condition;
 import safekit.core.status.Member;
 import safekit.core.upgrade.NodeReport;
+import safekit.node.admin.table.LocalModules;
 import safekit.node.home.Home;
+import safekit.node.home.ProductVersion;
 import safekit.node.local.Answer;
 import safekit.node.systemd.ServiceManager;
 
@@ -35,12 +37,12 @@ public final class UpgradeVerbs {
     }
 
     /**
-     * @param status knows the modules of this node
+     * @param local knows the modules of this node
      * @param starts whether a module has yet to be started by safeadmin
      */
-    public UpgradeVerbs(Home home, StatusVerb status, Predicate<String> starts) {
+    public UpgradeVerbs(Home home, LocalModules local, Predicate<String> starts) {
         this.home = home;
-        this.modules = status::own;
+        this.modules = local::now;
         this.starts = starts;
     }
 
@@ -58,7 +60,7 @@ public final class UpgradeVerbs {
                 known.add(new NodeReport.Module(each.module(), each.mode(), condition, yet));
             }
         }
-        return new NodeReport("", "", StateVerbs.version(), installed(), known);
+        return new NodeReport("", "", ProductVersion.running(), installed(), known);
     }
 
     /** The version of the files in SAFE. safeadmin runs on a copy of those that it began with. */
@@ -70,7 +72,7 @@ public final class UpgradeVerbs {
                             ? null
                             : manifest.getMainAttributes()
                                     .getValue(Attributes.Name.IMPLEMENTATION_VERSION);
-            return version == null ? StateVerbs.version() : version;
+            return version == null ? ProductVersion.running() : version;
         }
     }
 

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.core.why.Chain;
 import safekit.node.admin.install.Modules;
+import safekit.node.admin.operation.DateArgument;
 import safekit.node.admin.warden.Records;
 import safekit.node.local.Answer;
 import safekit.node.store.Dates;
@@ -53,7 +54,7 @@ public final class WhyVerb {
     private static long end(@Nullable String at) throws CommandFailed {
         return at == null
                 ? Long.MAX_VALUE
-                : (SyncDate.parse(at, ZoneId.systemDefault()) + 1) * MICROS;
+                : (DateArgument.parse(at, ZoneId.systemDefault()) + 1) * MICROS;
     }
 
     private static List<Chain.Line> lines(List<LogEntry> entries) {

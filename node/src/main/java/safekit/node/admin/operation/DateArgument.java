@@ -1,4 +1,4 @@
-package safekit.node.admin.command;
+package safekit.node.admin.operation;
 
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -8,23 +8,24 @@ import java.time.ZoneOffset;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import safekit.api.CommandFailed;
+import safekit.api.Problem;
 
-/** Reads a date as {@code secondforce -d} takes it. */
-final class SyncDate {
+/** Parses the date of an option such as {@code secondforce -d} or {@code why --at}. */
+public final class DateArgument {
     private static final Pattern FORM =
             Pattern.compile("([0-9]{4}-[0-9]{2}-[0-9]{2})(?:[ T]([0-9:]{8}))?(Z?)");
 
-    private SyncDate() {}
+    private DateArgument() {}
 
     /**
      * The date in seconds since 1970.
      *
      * @param local time zone of a date without Z
      */
-    static long parse(String text, ZoneId local) throws CommandFailed {
+    public static long parse(String text, ZoneId local) throws CommandFailed {
         Matcher form = FORM.matcher(text);
         if (!form.matches()) {
-            throw wrong(text, "");
+            throw invalid(text, "");
         }
         try {
             LocalDate day = LocalDate.parse(form.group(1));
@@ -36,12 +37,13 @@ final class SyncDate {
             ZoneId zone = form.group(3).isEmpty() ? local : ZoneOffset.UTC;
             return moment.atZone(zone).toEpochSecond();
         } catch (DateTimeException e) {
-            throw wrong(text, " (" + e.getMessage() + ")");
+            throw invalid(text, " (" + e.getMessage() + ")");
         }
     }
 
-    private static CommandFailed wrong(String text, String why) {
+    private static CommandFailed invalid(String text, String why) {
         return new CommandFailed(
+                Problem.Code.INVALID_ARGUMENT,
                 ("'%s' is no date%s, expected: YYYY-MM-DD[Z], \"YYYY-MM-DD hh:mm:ss[Z]\" or"
                                 + " YYYY-MM-DDThh:mm:ss[Z]")
                         .formatted(text, why));

@@ -1,0 +1,41 @@
+package safekit.node.admin.table;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.status.Condition;
+import safekit.core.status.Member;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.supervision.ModuleCalls;
+import safekit.node.admin.supervision.PulseRequests;
+
+/** Asks the modules of this node for their current conditions. Thread-safe. */
+public record LocalModules(Modules modules, ModuleConditions conditions, ModuleCalls calls) {
+
+    /** The configured modules, each with its condition at this moment. */
+    public List<Member.ConfiguredModule> now() throws IOException {
+        return configured(PulseRequests.ask(calls, modules.configured(), _ -> ""));
+    }
+
+    /** The modules and the problems of this node, after checking for problems again. */
+    public Member asMember(String node) throws IOException {
+        conditions.refreshProblems();
+        Map<String, String> pulses =
+                PulseRequests.ask(calls, modules.configured(), conditions::unanswered);
+        return new Member(node, "", configured(pulses), conditions.problems(pulses));
+    }
+
+    private List<Member.ConfiguredModule> configured(Map<String, String> pulses) {
+        var configured = new ArrayList<Member.ConfiguredModule>();
+        for (Map.Entry<String, Condition> each : conditions.now(pulses).entrySet()) {
+            ModuleConfig config = modules.readable(each.getKey());
+            if (config != null) {
+                configured.add(
+                        new Member.ConfiguredModule(each.getKey(), config.mode(), each.getValue()));
+            }
+        }
+        return configured;
+    }
+}
