@@ -10,9 +10,15 @@ import safekit.core.local.LocalMessage.Output;
 import safekit.core.local.LocalMessage.Request;
 import safekit.core.upgrade.NodeReport;
 
-/** Reaches all nodes of the cluster through the safeadmin of this one. */
+/**
+ * Reaches all nodes of the cluster through this node's safeadmin, for {@link UpgradeRun}.
+ *
+ * <p>This is the only place where the command parses the text output of {@code -H}. An upgrade
+ * begins while the daemons still run the previous version, which may have no JSON form, so the
+ * banner between nodes and the lines of {@code upgrade node} must stay as they are.
+ */
 final class ClusterNodes implements UpgradeRun.Nodes {
-    /** What stands in front of the answer of each node. */
+    /** The start of the banner before each node's answer. */
     private static final String NODE = "---------------- Server=";
 
     private static final String ERROR = "Error: ";

@@ -2,48 +2,143 @@ package safekit.cli;
 
 import java.util.List;
 import java.util.Set;
+import safekit.api.Common;
+import safekit.api.Operation;
+import safekit.api.Operation.Example;
+import safekit.api.Operation.Group;
+import safekit.api.Operation.Trait;
+import safekit.api.Parameter;
 
-/** What {@code safekit}, {@code safekit help [command]} and {@code safekit command -h} print. */
+/** The texts of {@code safekit help}, {@code safekit help COMMAND} and {@code COMMAND -h}. */
 final class Help {
     private static final Set<String> WORDS = Set.of("-h", "-help", "--help", "help");
-    private static final int COLUMN = 52;
+    private static final int WIDTH = 80;
+    private static final int COLUMN = 26;
+
+    private final StringBuilder text = new StringBuilder();
 
     private Help() {}
 
-    /** Whether these arguments ask for help: {@code help} alone, before a command or behind it. */
+    /** Whether the arguments ask for help, before a command's name or directly after it. */
     static boolean isAsked(List<String> arguments) {
-        return !arguments.isEmpty()
-                && (WORDS.contains(arguments.getFirst())
-                        || (arguments.size() < 4
-                                && WORDS.contains(arguments.getLast())
-                                && !arguments.getLast().equals("help")));
-    }
-
-    /** The help on the command that the arguments name, else the list of all commands. */
-    static String text(List<String> arguments) throws UsageError {
-        List<String> command = arguments.stream().filter(each -> !WORDS.contains(each)).toList();
-        if (command.isEmpty()) {
-            return all();
+        List<String> words = OnNodes.withoutOption(arguments);
+        if (words.isEmpty()) {
+            return false;
         }
-        Shape shape = CommandTable.find(command);
-        return "usage: %s%n  %s%n".formatted(new Usage(shape).synopsis(), shape.summary());
+        String last = words.getLast();
+        return WORDS.contains(words.getFirst())
+                || (WORDS.contains(last)
+                        && !last.equals("help")
+                        && (arguments.size() < 4 || followsName(words)));
     }
 
-    private static String all() {
-        StringBuilder text = new StringBuilder();
-        text.append("usage: safekit <command> [options]; safekit help <command> tells more\n\n");
-        line(text, "-H nodes <command>", "run it on these nodes: \"*\", or node1,node2");
-        line(text, "-p", "environment of the product, for a shell");
-        CommandTable.all().forEach(each -> line(text, new Usage(each).brief(), each.summary()));
-        text.append("\nAM is a module; the variable SAFEMODULE stands in for -m AM.\n");
-        text.append("exit codes: 0 ok, 1 failure, 2 usage, 3 safeadmin does not run\n");
-        return text.toString();
+    private static boolean followsName(List<String> arguments) {
+        Operation<?> command = Commands.lookUp(arguments);
+        return command != null && Commands.nameWords(command).size() == arguments.size() - 1;
     }
 
-    private static void line(StringBuilder text, String left, String right) {
+    /** The help on the command or family that the arguments name, or else the overview. */
+    static String text(List<String> arguments) throws UsageError {
+        List<String> words =
+                OnNodes.withoutOption(arguments).stream()
+                        .filter(each -> !WORDS.contains(each))
+                        .toList();
+        var help = new Help();
+        if (words.isEmpty()) {
+            help.overview();
+            return help.text.toString();
+        }
+        List<Operation<?>> family = Commands.family(String.join(" ", words));
+        if (family.isEmpty() || Commands.lookUp(words) != null) {
+            help.command(new Syntax(Commands.find(words)));
+            help.list("Related commands", family);
+        } else {
+            help.text.append(
+                    "usage: safekit %s COMMAND [options]\n".formatted(String.join(" ", words)));
+            help.list("Commands", family);
+        }
+        return help.text.toString();
+    }
+
+    private void overview() {
+        text.append("usage: safekit [-H nodes] COMMAND [options]\n");
+        List<Operation<?>> commands = Commands.forPeople();
+        list(
+                "Everyday commands",
+                commands.stream().filter(each -> each.is(Trait.EVERYDAY)).toList());
+        for (Group group : Group.values()) {
+            list(group.title(), commands.stream().filter(each -> each.group() == group).toList());
+        }
+        heading("Common options");
+        row("-m AM", "the module; most commands also take it as a word: safekit start db");
+        row("-H nodes", "run the command on these nodes: \"*\", or node1,node2");
+        row("-o json", "print the result as JSON");
+        row("-p", "print SafeKit's environment variables for a shell");
+        row("-r program", "run a program with these variables");
+        row("--version", "print the installed version");
+        text.append(
+                "\nExit codes: 0 success, 1 failure, 2 usage error, 3 safeadmin is not running.\n");
+        text.append("For the options and examples of a command: safekit help COMMAND\n");
+    }
+
+    private void command(Syntax syntax) {
+        text.append("usage: ").append(syntax.synopsis()).append("\n\n");
+        wrap(syntax.paragraph(), 0);
+        List<Parameter<?>> parameters = syntax.shownParameters();
+        if (!parameters.isEmpty()) {
+            heading("Options");
+        }
+        for (Parameter<?> each : parameters) {
+            boolean bare = syntax.acceptsBareModule() && each.key().equals(Common.MODULE.key());
+            row(
+                    Syntax.written(each),
+                    Syntax.explanation(each) + (bare ? "; -m may be omitted" : ""));
+        }
+        List<Example> examples = syntax.operation().examples();
+        if (!examples.isEmpty()) {
+            heading("Examples");
+        }
+        for (Example each : examples) {
+            text.append("  ").append(each.command()).append("\n      ");
+            wrap(each.explanation(), 6);
+        }
+        text.append("\nRequired role: ").append(syntax.operation().role().title()).append('\n');
+    }
+
+    private void list(String title, List<Operation<?>> commands) {
+        if (!commands.isEmpty()) {
+            heading(title);
+            commands.forEach(each -> row(new Syntax(each).title(), each.summary()));
+        }
+    }
+
+    private void heading(String title) {
+        text.append('\n').append(title).append(":\n");
+    }
+
+    private void row(String left, String right) {
         text.append("  ").append(left);
-        int gap = COLUMN - left.length();
-        text.append(gap > 0 ? " ".repeat(gap) : "\n  " + " ".repeat(COLUMN)).append(right);
+        int gap = COLUMN - 2 - left.length();
+        if (!right.isEmpty()) {
+            text.append(gap > 1 ? " ".repeat(gap) : "\n" + " ".repeat(COLUMN));
+        }
+        wrap(right, COLUMN);
+    }
+
+    /** Appends a paragraph that begins, and whose further lines begin, in this column. */
+    private void wrap(String paragraph, int indent) {
+        int column = indent;
+        for (String word : paragraph.split("\\s+", -1)) {
+            if (column > indent && column + 1 + word.length() > WIDTH) {
+                text.append('\n').append(" ".repeat(indent));
+                column = indent;
+            } else if (column > indent) {
+                text.append(' ');
+                column++;
+            }
+            text.append(word);
+            column += word.length();
+        }
         text.append('\n');
     }
 }

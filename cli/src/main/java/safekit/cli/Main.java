@@ -1,17 +1,24 @@
 package safekit.cli;
 
 import java.io.BufferedReader;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.TreeMap;
+import safekit.api.Operation;
+import safekit.api.Operation.Trait;
+import safekit.api.catalog.InitOperations;
 import safekit.core.base.ModuleState;
 import safekit.core.local.LocalMessage.Request;
 import safekit.core.message.CommandText;
@@ -24,14 +31,8 @@ public final class Main {
     static final int FAILURE = 1;
     static final int USAGE = 2;
 
-    /** safeadmin does not run, or another node has not answered. */
+    /** safeadmin is not running, or another node has not answered. */
     static final int NOT_RUNNING = 3;
-
-    private static final String UPGRADE = "upgrade ";
-
-    /** Commands that expand environment variables of the caller. */
-    private static final Set<String> EXPANDING =
-            Set.of("config", "confcheck", "module getports", "-E", "init");
 
     private Main() {}
 
@@ -40,11 +41,12 @@ public final class Main {
         List<String> words = Arrays.asList(arguments);
         Path safe = Path.of(words.get(0));
         Path var = Path.of(words.get(1));
-        System.exit(run(safe, var, OnNodes.normalize(words.subList(2, words.size()))));
+        System.exit(run(safe, var, words.subList(2, words.size())));
     }
 
-    private static int run(Path safe, Path var, List<String> arguments)
-            throws InterruptedException {
+    private static int run(Path safe, Path var, List<String> typed) throws InterruptedException {
+        boolean completing = !typed.isEmpty() && typed.getFirst().equals(Completion.OPTION);
+        List<String> arguments = completing ? typed : OnNodes.normalize(typed);
         int code;
         try {
             return act(safe, var, arguments);
@@ -89,30 +91,72 @@ public final class Main {
             System.err.print(Help.text(arguments));
             return USAGE;
         }
-        if (Help.isAsked(arguments)) {
-            System.out.print(Help.text(arguments));
-            return 0;
+        switch (arguments.getFirst()) {
+            case Completion.OPTION -> {
+                var now = LocalDateTime.now(ZoneId.systemDefault());
+                new Completion(new Installation(safe, var), now)
+                        .after(arguments.subList(1, arguments.size()))
+                        .forEach(System.out::println);
+            }
+            case "--version" -> {
+                String version = Main.class.getPackage().getImplementationVersion();
+                System.out.println(
+                        "SafeKit " + Objects.requireNonNullElse(version, "(unpackaged)"));
+            }
+            default -> {
+                if (Help.isAsked(arguments)) {
+                    System.out.print(Help.text(arguments));
+                } else if (arguments.getFirst().equals("-p")) {
+                    new Variables(safe, var).print();
+                } else {
+                    return execute(var.resolve("safeadmin.sock"), arguments);
+                }
+            }
         }
-        if (arguments.getFirst().equals("-p")) {
-            new Variables(safe, var).print();
-            return 0;
-        }
+        return 0;
+    }
+
+    private static int execute(Path socket, List<String> arguments)
+            throws UsageError, Client.NotRunning, IOException, InterruptedException {
         List<String> command = OnNodes.command(arguments);
-        String unavailable = CommandTable.unavailable(command);
-        if (!unavailable.isEmpty()) {
+        String unavailable = Commands.unavailable(command);
+        if (unavailable != null) {
             System.err.println("Error: " + unavailable + " is not available in this version");
             return FAILURE;
         }
-        Path socket = var.resolve("safeadmin.sock");
-        Request request = request(arguments, command);
-        if (request.arguments().getFirst().startsWith(UPGRADE)) {
-            return upgrade(socket, request.arguments());
+        Operation<?> operation = Commands.find(command);
+        List<String> words = new ArrayList<>(List.of(operation.name()));
+        words.addAll(new Usage(operation).read(command, System.getenv()));
+        words.addAll(OnNodes.option(arguments));
+        if (operation.name().startsWith("upgrade ") && operation.is(Trait.CLIENT_SIDE)) {
+            return upgrade(socket, words);
         }
-        boolean asks =
-                request.arguments().getFirst().equals("init")
-                        && !request.arguments().contains("yes=on")
-                        && !arguments.getFirst().equals("-H");
-        return asks ? new Questions(socket).ask(request) : new Client(socket).ask(request);
+        words.add("text=" + String.join(" ", arguments));
+        words.add("pid=" + ProcessHandle.current().pid());
+        boolean json = words.contains("output=json");
+        if (operation.name().equals(InitOperations.INIT.name())
+                && !words.contains("yes=on")
+                && !arguments.getFirst().equals("-H")) {
+            if (json) {
+                throw new UsageError("init asks questions, so -o json needs --yes");
+            }
+            return new Questions(socket).ask(request(operation, words));
+        }
+        Terminal terminal = json ? Terminal.NONE : Terminal.current();
+        words.addAll(terminal.requestWords());
+        if (words.remove(Syntax.WATCH.key() + "=on")) {
+            return new StatusWatch(StatusWatch.Style.of(json, terminal), System.out, System.err)
+                    .run(socket, request(operation, words));
+        }
+        if (json && JsonOutput.isNeededFor(operation)) {
+            var out =
+                    new JsonOutput(
+                            operation,
+                            new FileOutputStream(FileDescriptor.out),
+                            new FileOutputStream(FileDescriptor.err));
+            return out.finish(new Client(socket).ask(request(operation, words), out));
+        }
+        return new Client(socket).ask(request(operation, words));
     }
 
     /**
@@ -131,7 +175,7 @@ public final class Main {
                         System.out,
                         System.err,
                         words.contains("interrupt=on"));
-        if (words.getFirst().equals(UPGRADE + "plan")) {
+        if (words.getFirst().equals("upgrade plan")) {
             return run.plan();
         }
         return run.run(
@@ -141,18 +185,9 @@ public final class Main {
                                 new InputStreamReader(System.in, Charset.defaultCharset())));
     }
 
-    /**
-     * @param command the arguments without those that name nodes
-     */
-    private static Request request(List<String> arguments, List<String> command) throws UsageError {
-        Shape shape = CommandTable.find(command);
-        List<String> words = new ArrayList<>(List.of(shape.verb()));
-        words.addAll(new Usage(shape).read(command, System.getenv()));
-        words.addAll(OnNodes.option(arguments));
-        words.add("text=" + String.join(" ", arguments));
-        words.add("pid=" + ProcessHandle.current().pid());
+    private static Request request(Operation<?> operation, List<String> words) {
         Map<String, String> environment =
-                EXPANDING.contains(shape.verb()) ? new TreeMap<>(System.getenv()) : Map.of();
+                operation.is(Trait.USES_ENVIRONMENT) ? new TreeMap<>(System.getenv()) : Map.of();
         return new Request("", System.getProperty("user.dir", "/"), environment, words);
     }
 }

@@ -3,6 +3,7 @@ package safekit.cli;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import safekit.api.Operation;
 
 /**
  * Reads the option {@code -H nodes} of a command, which then runs on these nodes of the cluster and
@@ -48,13 +49,14 @@ final class OnNodes {
         if (at < 2) {
             return false;
         }
-        String before = arguments.get(at - 1);
-        try {
-            return CommandTable.find(arguments).options().stream()
-                    .anyMatch(option -> option.name().equals(before) && !option.label().isEmpty());
-        } catch (UsageError noCommand) {
-            return false; // The caller reports it when it looks the command up.
-        }
+        Operation<?> command = Commands.lookUp(arguments);
+        return command != null && new Syntax(command).takesValue(arguments.get(at - 1));
+    }
+
+    /** Normalized arguments without the option, even if they are incomplete. */
+    static List<String> withoutOption(List<String> arguments) {
+        boolean present = arguments.size() > 1 && arguments.getFirst().equals(OPTION);
+        return present ? arguments.subList(2, arguments.size()) : arguments;
     }
 
     /** The command without the option. */

@@ -1,123 +1,224 @@
 package safekit.cli;
 
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.DefaultParser;
 import org.apache.commons.cli.DefaultParser.NonOptionAction;
 import org.apache.commons.cli.MissingArgumentException;
+import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 import org.apache.commons.cli.ParseException;
+import org.jspecify.annotations.Nullable;
+import safekit.api.Common;
+import safekit.api.Operation;
+import safekit.api.Operation.Trait;
+import safekit.api.Parameter;
 
 /**
- * Reads the arguments of one command. The parser's model is built for this command only, because
- * building it takes time.
+ * Parses the arguments of one command into the {@code key=value} words of its request. The model of
+ * commons-cli is built for this command only, because building it takes time.
  */
 final class Usage {
-    private final Shape shape;
+    private final Operation<?> operation;
+    private final Syntax syntax;
 
-    Usage(Shape shape) {
-        this.shape = shape;
-    }
-
-    /** Turns the arguments into the pairs {@code key=value} of the request. */
-    List<String> read(List<String> arguments, Map<String, String> environment) throws UsageError {
-        int verbWords = shape.verb().split(" ", -1).length;
-        List<String> rest = arguments.subList(verbWords, arguments.size());
-        // After two dashes everything is a word, even what looks like an option.
-        int dashes = rest.contains("--") ? rest.indexOf("--") : rest.size();
-        CommandLine parsed = parse(rest.subList(0, dashes));
-        List<String> pairs = new ArrayList<>();
-        for (Shape.Option option : shape.options()) {
-            if (parsed.hasOption(option.name())) {
-                String value = option.meant(value(parsed, option));
-                if (!option.accepts(value)) {
-                    throw wrong(
-                            "%s takes %s, not '%s'"
-                                    .formatted(
-                                            option.name(),
-                                            option.label().indexOf('|') < 0
-                                                    ? "a number"
-                                                    : option.label(),
-                                            value));
-                }
-                pairs.add(option.key() + "=" + value);
-            } else if (option.key().equals("module")
-                    && environment.containsKey("SAFEMODULE")
-                    && (!shape.selective() || parsed.getOptions().length == 0)) {
-                pairs.add("module=" + environment.get("SAFEMODULE"));
-            } else if (option.required()) {
-                throw wrong("it needs " + option.name() + " " + option.label());
-            }
-        }
-        if (shape.selective() && pairs.isEmpty()) {
-            List<String> names = shape.options().stream().map(Usage::named).toList();
-            throw wrong("it needs " + String.join(" or ", names));
-        }
-        List<String> given = new ArrayList<>(parsed.getArgList());
-        given.addAll(rest.stream().skip(dashes + 1L).toList());
-        words(given, pairs);
-        return pairs;
-    }
-
-    private String value(CommandLine parsed, Shape.Option option) throws UsageError {
-        if (option.repeatable()) {
-            return String.join("\n", parsed.getOptionValues(option.name()));
-        }
-        if (Arrays.stream(parsed.getOptions())
-                        .filter(each -> each.getLongOpt().equals(bare(option)))
-                        .count()
-                > 1) {
-            throw wrong(described(option) + " should be specified only once");
-        }
-        return option.label().isEmpty() ? "on" : parsed.getOptionValue(option.name());
-    }
-
-    /** The command with its options, as in {@code safekit start -m AM [-i identity]}. */
-    String synopsis() {
-        StringBuilder text = new StringBuilder("safekit ").append(shape.verb());
-        StringBuilder afterOptions = new StringBuilder();
-        for (Shape.Word word : shape.words()) {
-            (word.label().startsWith("-- ") ? afterOptions : text)
-                    .append(' ')
-                    .append(word.required() ? word.label() : "[" + word.label() + "]");
-        }
-        for (Shape.Option option : shape.options()) {
-            text.append(' ').append(option.required() ? named(option) : "[" + named(option) + "]");
-        }
-        return text.append(afterOptions).toString();
+    Usage(Operation<?> operation) {
+        this.operation = operation;
+        this.syntax = new Syntax(operation);
     }
 
     /**
-     * The synopsis for the list of all commands: without the options that say who gives a command.
+     * @param arguments the command line, beginning with the command's name
      */
-    String brief() {
-        return synopsis()
-                .replaceFirst("^safekit ", "")
-                .replace(" [-i identity]", "")
-                .replace(" [-u user]", "");
+    List<String> read(List<String> arguments, Map<String, String> environment) throws UsageError {
+        List<String> rest =
+                arguments.subList(Commands.nameWords(operation).size(), arguments.size());
+        // After two dashes everything is a word, even what looks like an option.
+        int dashes = rest.contains("--") ? rest.indexOf("--") : rest.size();
+        var added = new LinkedHashMap<String, String>();
+        CommandLine parsed = parse(extractAddedOptions(rest.subList(0, dashes), added));
+        List<String> given = new ArrayList<>(parsed.getArgList());
+        given.addAll(rest.subList(Math.min(dashes + 1, rest.size()), rest.size()));
+
+        String module = parsed.hasOption(Common.MODULE.option()) ? null : extractModule(given);
+        if (module == null
+                && (!operation.is(Trait.NEEDS_AN_OPTION) || parsed.getOptions().length == 0)) {
+            module = environment.get("SAFEMODULE");
+        }
+        Map<String, String> values = options(parsed, module);
+        values.putAll(words(given));
+        values.putAll(added);
+        List<String> pairs = new ArrayList<>();
+        for (Map.Entry<String, String> each : values.entrySet()) {
+            pairs.add(each.getKey() + "=" + each.getValue());
+        }
+        return pairs;
     }
 
-    private static String named(Shape.Option option) {
-        return (option.name() + " " + option.label()).trim();
+    /**
+     * Moves {@code -o} and {@code --watch} to {@code values} and returns the other arguments.
+     * commons-cli must not know these options: it would refuse {@code -argregex -oPort=22}.
+     */
+    private List<String> extractAddedOptions(List<String> arguments, Map<String, String> values)
+            throws UsageError {
+        List<String> others = new ArrayList<>();
+        for (int at = 0; at < arguments.size(); at++) {
+            String[] parts = arguments.get(at).split("=", 2);
+            Parameter<?> option = addedOption(parts[0]);
+            boolean valueFollows = parts.length == 1 && syntax.takesValue(parts[0]);
+            if (option == null || (option.type() == Parameter.Type.FLAG && parts.length > 1)) {
+                int end = Math.min(at + (valueFollows ? 2 : 1), arguments.size());
+                others.addAll(arguments.subList(at, end));
+                at = end - 1;
+                continue;
+            }
+            if (valueFollows && at + 1 == arguments.size()) {
+                throw wrong("Missing required parameter for " + described(option));
+            }
+            String value = valueFollows ? arguments.get(++at) : parts[parts.length - 1];
+            if (values.put(option.key(), checked(option, value)) != null) {
+                throw repeated(option);
+            }
+        }
+        return others;
     }
 
-    /** The name of an option without its dash, as the parser wants it. */
-    private static String bare(Shape.Option option) {
-        return option.name().substring(option.name().startsWith("--") ? 2 : 1);
+    private @Nullable Parameter<?> addedOption(String name) {
+        for (Parameter<?> each : syntax.addedOptions()) {
+            if (each.option().equals(name)) {
+                return each;
+            }
+        }
+        return null;
     }
 
-    private static String described(Shape.Option option) {
+    /** Removes and returns the first word that is no keyword, if that word names the module. */
+    private @Nullable String extractModule(List<String> given) {
+        if (syntax.acceptsBareModule()) {
+            for (int at = 0; at < given.size(); at++) {
+                if (indexOfTaker(syntax.words(), given.get(at)) < 0) {
+                    return given.remove(at).strip();
+                }
+            }
+        }
+        return null;
+    }
+
+    private Map<String, String> options(CommandLine parsed, @Nullable String module)
+            throws UsageError {
+        var values = new LinkedHashMap<String, String>();
+        for (Parameter<?> option : syntax.declaredOptions()) {
+            if (parsed.hasOption(option.option())) {
+                values.put(option.key(), value(parsed, option));
+            } else if (module != null && option.key().equals(Common.MODULE.key())) {
+                values.put(option.key(), module);
+            } else if (option.isRequired()) {
+                throw wrong("it needs " + Syntax.written(option));
+            }
+        }
+        if (operation.is(Trait.NEEDS_AN_OPTION) && values.isEmpty()) {
+            List<String> names = syntax.declaredOptions().stream().map(Syntax::written).toList();
+            throw wrong("it needs " + String.join(" or ", names));
+        }
+        return values;
+    }
+
+    private String value(CommandLine parsed, Parameter<?> option) throws UsageError {
+        if (option.type() == Parameter.Type.LIST) {
+            return String.join("\n", parsed.getOptionValues(option.option()));
+        }
+        int count = 0;
+        for (Option each : parsed.getOptions()) {
+            count += each.getLongOpt().equals(bare(option)) ? 1 : 0;
+        }
+        if (count > 1) {
+            throw repeated(option);
+        }
+        return checked(option, parsed.getOptionValue(option.option(), ""));
+    }
+
+    /** Checks a value. Blanks around names, numbers and choices, and their case, do no harm. */
+    private String checked(Parameter<?> parameter, String value) throws UsageError {
+        String name = parameter.option().isEmpty() ? parameter.label() : parameter.option();
+        return switch (parameter.type()) {
+            case FLAG -> parameter.option().isEmpty() ? parameter.key() : "on";
+            case NAME -> value.strip();
+            case NUMBER, LONG -> {
+                String digits =
+                        parameter.type() == Parameter.Type.LONG ? "[0-9]{1,18}" : "[0-9]{1,9}";
+                if (!value.strip().matches(digits)) {
+                    throw wrong("%s takes a number, not '%s'".formatted(name, value.strip()));
+                }
+                yield value.strip();
+            }
+            case CHOICE -> {
+                String choice = match(parameter.choices(), value);
+                if (choice == null) {
+                    throw wrong("%s takes %s, not '%s'".formatted(name, parameter.label(), value));
+                }
+                yield choice;
+            }
+            case TEXT, ANY_TEXT, PATH, LIST, BYTES -> value;
+        };
+    }
+
+    private static @Nullable String match(List<String> choices, String word) {
+        for (String each : choices) {
+            if (each.equalsIgnoreCase(word.strip())) {
+                return each;
+            }
+        }
+        return null;
+    }
+
+    private Map<String, String> words(List<String> given) throws UsageError {
+        var values = new LinkedHashMap<String, String>();
+        List<Parameter<?>> open = new ArrayList<>(syntax.words());
+        for (String word : given) {
+            int index = indexOfTaker(open, word);
+            if (index < 0) {
+                throw wrong("'" + word + "' is not expected here");
+            }
+            Parameter<?> taker = open.remove(index);
+            values.put(taker.key(), checked(taker, word));
+        }
+        for (Parameter<?> missing : open) {
+            if (missing.isRequired()) {
+                throw wrong("it needs " + missing.label());
+            }
+        }
+        return values;
+    }
+
+    /** The index of the first positional parameter that accepts this word; -1 if none does. */
+    static int indexOfTaker(List<Parameter<?>> parameters, String word) {
+        for (int index = 0; index < parameters.size(); index++) {
+            List<String> keywords = Syntax.keywords(parameters.get(index));
+            if (keywords.isEmpty() || match(keywords, word) != null) {
+                return index;
+            }
+        }
+        return -1;
+    }
+
+    /** The name of an option without its dashes, as commons-cli wants it. */
+    private static String bare(Parameter<?> option) {
+        return option.option().substring(option.option().startsWith("--") ? 2 : 1);
+    }
+
+    private static String described(Parameter<?> option) {
         String label = option.label().isEmpty() ? "" : " (" + option.label() + ")";
-        return "option '" + option.name() + "'" + label;
+        return "option '" + option.option() + "'" + label;
     }
 
     private CommandLine parse(List<String> arguments) throws UsageError {
         Options options = new Options();
-        for (Shape.Option option : shape.options()) {
-            options.addOption(null, bare(option), !option.label().isEmpty(), described(option));
+        for (Parameter<?> option : syntax.declaredOptions()) {
+            options.addOption(
+                    null, bare(option), option.type() != Parameter.Type.FLAG, described(option));
         }
         refuse(arguments.stream().filter(this::isGlued).toList());
         try {
@@ -140,15 +241,21 @@ final class Usage {
         }
     }
 
-    /** Whether the parser would split this argument, as it splits {@code -ma} into {@code -m a}. */
+    /** Whether commons-cli would split this argument, as it splits {@code -ma} into two. */
     private boolean isGlued(String argument) {
         String name = argument.split("=", 2)[0];
-        List<String> names = shape.options().stream().map(Shape.Option::name).toList();
-        return !names.contains(name) && names.stream().anyMatch(name::startsWith);
+        boolean glued = false;
+        for (Parameter<?> each : syntax.declaredOptions()) {
+            if (name.equals(each.option())) {
+                return false;
+            }
+            glued |= name.startsWith(each.option());
+        }
+        return glued;
     }
 
-    /** Whether a word is an option: a dash alone and a number below zero are not. */
-    private static boolean isOption(String word) {
+    /** Whether a word is an option. A single dash and a negative number are not. */
+    static boolean isOption(String word) {
         return word.length() > 1 && word.startsWith("-") && !Character.isDigit(word.charAt(1));
     }
 
@@ -159,25 +266,12 @@ final class Usage {
         }
     }
 
-    private void words(List<String> given, List<String> pairs) throws UsageError {
-        List<Shape.Word> open = new ArrayList<>(shape.words());
-        for (String word : given) {
-            Shape.Word taker =
-                    open.stream()
-                            .filter(each -> each.accepts(word))
-                            .findFirst()
-                            .orElseThrow(() -> wrong("'" + word + "' is not expected here"));
-            open.remove(taker);
-            pairs.add(taker.key() + "=" + taker.meant(word));
-        }
-        for (Shape.Word missing : open) {
-            if (missing.required()) {
-                throw wrong("it needs " + missing.label());
-            }
-        }
+    private UsageError repeated(Parameter<?> option) {
+        return wrong(described(option) + " should be specified only once");
     }
 
     private UsageError wrong(String sentence) {
-        return new UsageError("%s: %s%nusage: %s".formatted(shape.verb(), sentence, synopsis()));
+        return new UsageError(
+                "%s: %s%nusage: %s".formatted(operation.name(), sentence, syntax.synopsis()));
     }
 }

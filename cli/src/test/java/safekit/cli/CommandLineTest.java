@@ -49,14 +49,13 @@ class CommandLineTest {
     @Test
     void names_numbers_and_choices_bear_capitals_and_blanks() throws UsageError {
         List<String> boot = List.of("boot", "ON", "-m", " a ");
-        assertThat(new Usage(CommandTable.find(boot)).read(boot, Map.of()))
+        assertThat(new Usage(Commands.find(boot)).read(boot, Map.of()))
                 .containsExactlyInAnyOrder("value=on", "module=a");
         List<String> wait = List.of("waitstart", "-m", "a", "-t", " 5");
-        assertThat(new Usage(CommandTable.find(wait)).read(wait, Map.of()))
+        assertThat(new Usage(Commands.find(wait)).read(wait, Map.of()))
                 .containsExactlyInAnyOrder("module=a", "seconds=5");
         List<String> text = List.of("printe", " ON ", "-m", "a");
-        assertThat(new Usage(CommandTable.find(text)).read(text, Map.of()))
-                .contains("message= ON ");
+        assertThat(new Usage(Commands.find(text)).read(text, Map.of())).contains("message= ON ");
     }
 
     @Test
@@ -70,13 +69,13 @@ class CommandLineTest {
     @Test
     void the_variable_of_scripts_stands_in_for_the_module() throws UsageError {
         List<String> words = List.of("stop", "-i", "start_prim");
-        assertThat(new Usage(CommandTable.find(words)).read(words, Map.of("SAFEMODULE", "m")))
+        assertThat(new Usage(Commands.find(words)).read(words, Map.of("SAFEMODULE", "m")))
                 .containsExactly("module=m", "identity=start_prim");
         List<String> ports = List.of("module", "getports");
-        assertThat(new Usage(CommandTable.find(ports)).read(ports, Map.of("SAFEMODULE", "m")))
+        assertThat(new Usage(Commands.find(ports)).read(ports, Map.of("SAFEMODULE", "m")))
                 .containsExactly("module=m");
         List<String> byId = List.of("module", "getports", "-i", "2");
-        assertThat(new Usage(CommandTable.find(byId)).read(byId, Map.of("SAFEMODULE", "m")))
+        assertThat(new Usage(Commands.find(byId)).read(byId, Map.of("SAFEMODULE", "m")))
                 .containsExactly("id=2");
     }
 
@@ -125,13 +124,12 @@ class CommandLineTest {
     void help_is_for_all_commands_or_for_one() throws IOException, InterruptedException {
         Result all = safekit("help");
         assertThat(all.code()).isZero();
-        assertThat(all.out())
-                .startsWith("usage: safekit ")
-                .contains("\n  state [-m AM] [-v] [-lq]");
+        assertThat(all.out()).startsWith("usage: safekit ");
         assertThat(safekit()).isEqualTo(new Result(2, "", all.out()));
-        String start = "usage: safekit start -m AM [-i identity] [-u user]\n  start a module\n";
-        assertThat(safekit("start", "-h")).isEqualTo(new Result(0, start, ""));
-        assertThat(safekit("help", "start")).isEqualTo(new Result(0, start, ""));
+        Result start = safekit("start", "-h");
+        assertThat(start.code()).isZero();
+        assertThat(start.out()).startsWith("usage: safekit start -m AM ");
+        assertThat(safekit("--version")).isEqualTo(new Result(0, "SafeKit (unpackaged)\n", ""));
     }
 
     @Test
@@ -233,7 +231,7 @@ class CommandLineTest {
 
     private static List<String> read(String line) throws UsageError {
         List<String> words = List.of(line.split(" ", -1));
-        return new Usage(CommandTable.find(words)).read(words, Map.of());
+        return new Usage(Commands.find(words)).read(words, Map.of());
     }
 
     private Result safekit(String... arguments) throws IOException, InterruptedException {

@@ -1,12 +1,13 @@
 package safekit.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.fail;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -14,52 +15,100 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import safekit.api.Operation;
+import safekit.api.Operation.Group;
+import safekit.api.Parameter;
 import safekit.core.base.ModuleState;
 import safekit.core.status.Matter;
 
 /**
- * Compares docs/manual/commands.md with the commands: each is there with its options, and no
- * others.
+ * Checks docs/manual/commands.md. Its command tables are generated from the catalog: {@code
+ * -Drewrite=true} writes them again, which also resolves merge conflicts inside them.
  */
 class CommandsPageTest {
     private static final Path ROOT = Path.of(System.getProperty("repository.root", ".."));
     private static final String COLUMN = " \\| ";
 
-    /** Options that say who gives a command. The page explains them once, above its tables. */
-    private static final List<String> OF_CALLERS = List.of("-i identity", "-u user");
-
-    /** A word, or several between quotes. */
-    private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|[^\\s\"]+");
+    /** A shell word, or the rest of the line from a pipe or a redirection on. */
+    private static final Pattern WORD =
+            Pattern.compile("(?:\"[^\"]*\"|'[^']*'|[^\\s\"'|<>&;])+|[|<>&;].*");
 
     @Test
-    void each_command_stands_there_as_it_is() throws IOException {
-        assertThat(rows("command").map(row -> code(row[0])))
-                .containsExactlyInAnyOrderElementsOf(
-                        CommandTable.all().stream().map(CommandsPageTest::written).toList());
-        assertThat(rows("option").map(row -> code(row[0])))
-                .containsExactlyInAnyOrderElementsOf(OF_CALLERS);
+    void the_tables_are_those_of_the_catalog() throws IOException {
+        Path file = ROOT.resolve("docs/manual/commands.md");
+        String page = Files.readString(file);
+        String expected = page;
+        for (Group group : Group.values()) {
+            String marker = "<!-- generated: " + group + " -->\n";
+            assertThat(page).contains(marker);
+            int start = expected.indexOf(marker) + marker.length();
+            int end = expected.indexOf("<!-- end -->", start);
+            expected = expected.substring(0, start) + table(group) + expected.substring(end);
+        }
+        if (Boolean.getBoolean("rewrite")) {
+            Files.writeString(file, expected);
+        } else if (!page.equals(expected)) {
+            List<String> present = page.lines().toList();
+            fail(
+                    "commands.md is out of date: run this test with -Drewrite=true. It lacks %s",
+                    expected.lines().filter(line -> !present.contains(line)).toList());
+        }
+    }
+
+    private static String table(Group group) {
+        var table =
+                new StringBuilder(
+                        "\n| command | role | what it does | example |\n|---|---|---|---|\n");
+        for (Operation<?> command : Commands.in(group)) {
+            var syntax = new Syntax(command);
+            var text = new StringBuilder(prose(syntax.paragraph()));
+            for (Parameter<?> each : syntax.shownParameters()) {
+                if (!Syntax.isCommon(each) && !Syntax.explanation(each).isEmpty()) {
+                    text.append("<br>").append(asCode(Syntax.written(each))).append(": ");
+                    text.append(prose(Syntax.explanation(each)));
+                }
+            }
+            String example =
+                    command.examples().isEmpty()
+                            ? ""
+                            : asCode(command.examples().getFirst().command());
+            table.append(
+                    "| %s | %s | %s | %s |\n"
+                            .formatted(
+                                    asCode(syntax.brief()), command.role().title(), text, example));
+        }
+        return table.append('\n').toString();
+    }
+
+    private static String prose(String text) {
+        return text.replace('\n', ' ').replaceAll("[|*<\\\\]", "\\\\$0");
+    }
+
+    private static String asCode(String text) {
+        return "`" + text.replace("|", "\\|") + "`";
     }
 
     @Test
-    void each_exit_code_stands_there() throws IOException {
+    void each_exit_code_is_listed() throws IOException {
         assertThat(rows("exit code").map(row -> row[0] + " " + row[1]))
                 .satisfiesExactly(
-                        row -> assertThat(row).startsWith("0 done"),
-                        row -> assertThat(row).startsWith(Main.FAILURE + " failed"),
-                        row -> assertThat(row).startsWith(Main.USAGE + " mistyped"),
+                        row -> assertThat(row).startsWith("0 success"),
+                        row -> assertThat(row).startsWith(Main.FAILURE + " failure"),
+                        row -> assertThat(row).startsWith(Main.USAGE + " usage error"),
                         row ->
                                 assertThat(row)
-                                        .startsWith(Main.NOT_RUNNING + " safeadmin does not run"));
+                                        .startsWith(
+                                                Main.NOT_RUNNING + " safeadmin is not running"));
     }
 
     @Test
-    void the_exit_codes_of_state_and_status_stand_there() throws IOException {
-        String state = meaning("state [");
+    void the_exit_codes_of_state_and_status_are_listed() throws IOException {
+        String state = exitCodes("state -lq");
         for (ModuleState each : EnumSet.complementOf(EnumSet.of(ModuleState.UNKNOWN))) {
             assertThat(state).containsPattern(each + "( and \\w+)? " + each.exitCode() + ",");
         }
-        assertThat(state).endsWith("none of them " + ModuleState.NO_STATE);
-        assertThat(meaning("status "))
+        assertThat(state).contains("any failure " + ModuleState.NO_STATE);
+        assertThat(exitCodes("status"))
                 .contains(
                         Matter.Level.WELL.exitCode() + " all is well",
                         Matter.Level.ATTENTION.exitCode() + " something needs attention",
@@ -67,19 +116,32 @@ class CommandsPageTest {
     }
 
     @Test
-    void each_example_can_be_typed() throws IOException, UsageError {
-        for (String[] row : rows("command").toList()) {
-            List<String> words = words(code(row[2]));
-            assertThat(words).startsWith("safekit");
-            List<String> arguments = OnNodes.command(words.subList(1, words.size()));
-            Shape command = CommandTable.find(arguments);
-            assertThat(written(command)).isEqualTo(code(row[0]));
-            assertThat(new Usage(command).read(arguments, Map.of())).isNotNull();
+    void each_example_can_be_typed() throws UsageError {
+        for (Operation<?> command : Commands.all()) {
+            for (Operation.Example example : command.examples()) {
+                List<String> words = words(example.command());
+                assertThat(words).startsWith("safekit");
+                List<String> arguments =
+                        OnNodes.command(OnNodes.normalize(words.subList(1, words.size())));
+                assertThat(Commands.find(arguments).name())
+                        .as(example.command())
+                        .isEqualTo(command.name());
+                // The launcher passes everything after the first word of a command to run.
+                int end = arguments.contains("--") ? arguments.indexOf("--") + 2 : arguments.size();
+                var usage = new Usage(command);
+                assertThatCode(
+                                () ->
+                                        usage.read(
+                                                arguments.subList(0, end),
+                                                Map.of("SAFEMODULE", "db")))
+                        .as(example.command())
+                        .doesNotThrowAnyException();
+            }
         }
     }
 
     @Test
-    void each_program_for_scripts_stands_there() throws IOException {
+    void each_program_for_scripts_is_listed() throws IOException {
         try (Stream<Path> programs = Files.list(ROOT.resolve("packaging/tree/private/bin"))) {
             assertThat(rows("program").map(row -> code(row[0])))
                     .containsExactlyInAnyOrderElementsOf(
@@ -93,31 +155,12 @@ class CommandsPageTest {
     void what_is_called_missing_is_missing() throws IOException {
         assertThat(rows("coming-from-safekit-8.md", "not available").flatMap(row -> codes(row[0])))
                 .hasSizeGreaterThan(10)
-                .allSatisfy(
-                        each -> assertThat(CommandTable.unavailable(words(each))).isEqualTo(each));
+                .allSatisfy(each -> assertThat(Commands.unavailable(words(each))).isEqualTo(each));
     }
 
-    /** The command as a person would write it: first the words, then the options. */
-    private static String written(Shape command) {
-        List<String> parts = new ArrayList<>(List.of(command.verb()));
-        for (Shape.Word word : command.words()) {
-            parts.add(word.required() ? word.label() : "[" + word.label() + "]");
-        }
-        for (Shape.Option option : command.options()) {
-            String named = (option.name() + " " + option.label()).strip();
-            if (!OF_CALLERS.contains(named)) {
-                parts.add(option.required() ? named : "[" + named + "]");
-            }
-        }
-        // What follows two dashes stands last.
-        parts.sort(Comparator.comparing(part -> part.startsWith("-- ")));
-        return String.join(" ", parts);
-    }
-
-    /** What the page says of the command that begins with these characters. */
-    private static String meaning(String begin) throws IOException {
-        return rows("command")
-                .filter(row -> code(row[0]).startsWith(begin))
+    private static String exitCodes(String command) throws IOException {
+        return rows("exit codes of")
+                .filter(row -> code(row[0]).equals(command))
                 .findFirst()
                 .orElseThrow()[1];
     }
@@ -152,10 +195,11 @@ class CommandsPageTest {
     }
 
     private static List<String> words(String line) {
-        return WORD.matcher(line).results().map(CommandsPageTest::word).toList();
-    }
-
-    private static String word(MatchResult found) {
-        return found.group(1) == null ? found.group() : found.group(1);
+        return WORD.matcher(line)
+                .results()
+                .map(MatchResult::group)
+                .filter(word -> !word.matches("[|<>&;].*"))
+                .map(word -> word.replaceAll("[\"']", ""))
+                .toList();
     }
 }

@@ -83,6 +83,52 @@ class UsageTest {
         refuses("log -m a -s -5", "log: -s takes a number, not '-5'");
     }
 
+    @Test
+    void the_module_needs_no_option_where_all_other_words_are_keywords() throws UsageError {
+        reads("start db", "module=db");
+        reads("state -lq db", "module=db", "quiet=on");
+        reads("failover off db", "module=db", "value=off");
+        reads("failover db OFF", "module=db", "value=off");
+        reads("second db fullsync", "module=db", "fullsync=fullsync");
+        reads("maintenance on db --for 1h", "module=db", "duration=1h");
+        reads("module getports db", "module=db");
+        refuses("start db web", "start: 'web' is not expected here");
+        refuses("start db -m web", "start: 'db' is not expected here");
+        refuses("swap nosync", "swap: it needs -m AM");
+        refuses("confdiff db", "confdiff: it needs -m AM");
+        refuses("printe db text", "printe: it needs -m AM");
+    }
+
+    @Test
+    void a_named_module_wins_over_the_variable_but_a_keyword_stays_a_keyword() throws UsageError {
+        Map<String, String> script = Map.of("SAFEMODULE", "own");
+        assertThat(read("stop db", script)).containsExactly("module=db");
+        assertThat(read("swap nosync", script)).containsExactly("module=own", "nosync=nosync");
+        assertThat(read("printe db", script)).containsExactly("module=own", "message=db");
+    }
+
+    @Test
+    void the_output_option_does_not_capture_values_that_look_like_it() throws UsageError {
+        reads("state -o JSON db", "module=db", "output=json");
+        reads("start -m db -o=json", "module=db", "output=json");
+        reads("status --watch -o json", "watch=on", "output=json");
+        reads(
+                "kill -name ssh -argregex -oPort -level 9",
+                "name=ssh",
+                "arguments=-oPort",
+                "level=9");
+        reads("set -m a -r c.x -v -o", "module=a", "resource=c.x", "value=-o");
+        reads("printi -m a -- -o", "module=a", "message=-o");
+        refuses("status -o", "status: Missing required parameter for option '-o' (text|json)");
+        refuses("status -o xml", "status: -o takes text|json, not 'xml'");
+        refuses("status -ojson", "status: Unknown option: '-ojson'");
+        refuses(
+                "status -o json -o text",
+                "status: option '-o' (text|json) should be specified only once");
+        refuses("state --watch", "state: Unknown option: '--watch'");
+        refuses("upgrade plan -o json", "upgrade plan: Unknown option: '-o'");
+    }
+
     private static void reads(String line, String... pairs) throws UsageError {
         assertThat(read(line)).as(line).containsExactly(pairs);
     }
@@ -94,7 +140,12 @@ class UsageTest {
     }
 
     private static List<String> read(String line) throws UsageError {
+        return read(line, Map.of());
+    }
+
+    private static List<String> read(String line, Map<String, String> environment)
+            throws UsageError {
         List<String> words = Arrays.asList(line.split(line.indexOf('|') < 0 ? " " : "\\|", -1));
-        return new Usage(CommandTable.find(words)).read(words, Map.of());
+        return new Usage(Commands.find(words)).read(words, environment);
     }
 }

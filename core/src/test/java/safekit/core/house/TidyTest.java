@@ -44,6 +44,7 @@ class TidyTest {
             Map.of(
                     "RunningScript.java", "nothing tells the end of a process group",
                     "Client.java", "it prints a dot per second while it waits",
+                    "StatusWatch.java", "status --watch refreshes once per second",
                     "TestNetwork.java", "passes on whatever a test's own code threw");
 
     private static void ban(String regex, String replacement) {

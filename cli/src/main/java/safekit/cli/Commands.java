@@ -1,0 +1,118 @@
+package safekit.cli;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import safekit.api.Operation;
+import safekit.api.Operation.Group;
+import safekit.api.Operation.Trait;
+import safekit.api.catalog.Catalog;
+import safekit.core.config.Spelling;
+
+/** Finds the operations of the catalog that can be typed as commands. */
+final class Commands {
+    /** Commands of SafeKit 8 that this version lacks. They get a message of their own. */
+    private static final List<String> UNAVAILABLE =
+            List.of(
+                    "boot webon",
+                    "boot weboff",
+                    "boot webstatus",
+                    "webserver",
+                    "webservercfg",
+                    "notification",
+                    "uninstall",
+                    "safeagent",
+                    "logsave",
+                    "module package",
+                    "dump",
+                    "snapshot",
+                    "clean");
+
+    private static final int MAX_NAME_WORDS = 3;
+
+    private Commands() {}
+
+    static List<Operation<?>> all() {
+        return Catalog.all().stream().filter(each -> !each.is(Trait.PEER)).toList();
+    }
+
+    /** The commands that people type, without those that only SafeKit's own scripts use. */
+    static List<Operation<?>> forPeople() {
+        return all().stream().filter(each -> !each.is(Trait.PLUMBING)).toList();
+    }
+
+    static List<Operation<?>> in(Group group) {
+        return all().stream().filter(each -> each.group() == group).toList();
+    }
+
+    /** The commands whose names continue these words, such as {@code module list}. */
+    static List<Operation<?>> family(String words) {
+        return forPeople().stream().filter(each -> each.name().startsWith(words + " ")).toList();
+    }
+
+    /** The command with the longest name that the arguments begin with. */
+    static @Nullable Operation<?> lookUp(List<String> arguments) {
+        for (int count = Math.min(MAX_NAME_WORDS, arguments.size()); count > 0; count--) {
+            Operation<?> found = Catalog.find(String.join(" ", arguments.subList(0, count)));
+            if (found != null && !found.is(Trait.PEER) && nameWords(found).size() == count) {
+                return found;
+            }
+        }
+        return null;
+    }
+
+    /** Like {@link #lookUp}, but an unknown command is an error that suggests similar ones. */
+    static Operation<?> find(List<String> arguments) throws UsageError {
+        Operation<?> found = lookUp(arguments);
+        if (found == null) {
+            throw unknown(arguments);
+        }
+        return found;
+    }
+
+    static List<String> nameWords(Operation<?> command) {
+        return List.of(command.name().split(" ", -1));
+    }
+
+    private static UsageError unknown(List<String> arguments) {
+        int known = 0;
+        while (known < arguments.size()
+                && !family(String.join(" ", arguments.subList(0, known + 1))).isEmpty()) {
+            known++;
+        }
+        String typed =
+                String.join(" ", arguments.subList(0, Math.min(known + 1, arguments.size())));
+        if (known == arguments.size()) {
+            return new UsageError(
+                    "'%s' needs a word more: %s".formatted(typed, quoted(names(family(typed)))));
+        }
+        List<String> names = names(forPeople());
+        List<String> longer = names.stream().filter(name -> name.startsWith(typed)).toList();
+        String hint =
+                longer.isEmpty()
+                        ? Spelling.hint(typed, names)
+                        : "did you mean %s?".formatted(quoted(longer));
+        return new UsageError(
+                "there is no command '%s'; %s"
+                        .formatted(typed, hint.isEmpty() ? "safekit help lists all" : hint));
+    }
+
+    private static List<String> names(List<Operation<?>> commands) {
+        return commands.stream().map(Operation::name).toList();
+    }
+
+    private static String quoted(List<String> names) {
+        return names.stream().map(name -> "'" + name + "'").collect(Collectors.joining(", "));
+    }
+
+    /** The command of SafeKit 8 that the arguments name, if this version lacks it. */
+    static @Nullable String unavailable(List<String> arguments) {
+        for (int count = 1; count <= Math.min(2, arguments.size()); count++) {
+            String name = String.join(" ", arguments.subList(0, count));
+            if (UNAVAILABLE.contains(name) && Catalog.find(name) == null) {
+                return name;
+            }
+        }
+        return null;
+    }
+}

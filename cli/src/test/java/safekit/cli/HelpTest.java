@@ -1,0 +1,68 @@
+package safekit.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import safekit.api.Operation;
+import safekit.api.Operation.Group;
+
+/** The help and the man page. */
+class HelpTest {
+    private static String help(String line) throws UsageError {
+        List<String> words = OnNodes.normalize(List.of(line.split(" ", -1)));
+        assertThat(Help.isAsked(words)).as(line).isTrue();
+        return Help.text(words);
+    }
+
+    @Test
+    void the_overview_begins_with_ten_everyday_commands_and_lists_all_by_task() throws UsageError {
+        String overview = help("help");
+        String everyday = overview.split("\n\n", -1)[1];
+        assertThat(everyday).startsWith("Everyday commands:\n  status ");
+        assertThat(everyday.lines().filter(line -> line.matches("  \\S.*"))).hasSize(10);
+        for (Group group : Group.values()) {
+            assertThat(overview).contains("\n" + group.title() + ":\n");
+        }
+        for (Operation<?> each : Commands.forPeople()) {
+            assertThat(overview).containsPattern("\n  (-H nodes )?" + each.name() + "\\s");
+        }
+        assertThat(overview).doesNotContain("maintenance begin");
+        assertThat(overview.lines()).allMatch(line -> line.length() <= 80);
+    }
+
+    @Test
+    void a_command_has_its_description_options_and_examples() throws UsageError {
+        assertThat(help("help job show"))
+                .startsWith("usage: safekit job show id [-o text|json]\n\nShow ")
+                .containsSubsequence(
+                        "Options:\n  id ", "Examples:\n  safekit job show ", "role: Control");
+        assertThat(help("job show --help")).isEqualTo(help("help job show"));
+        assertThat(help("-H * -E -h")).startsWith("usage: safekit -H nodes -E AM");
+        assertThat(help("help start")).contains("-m may be omitted");
+        assertThat(help("help printe")).doesNotContain("-m may be omitted");
+    }
+
+    @Test
+    void the_first_word_of_several_commands_lists_them() throws UsageError {
+        assertThat(help("help module")).contains("\n  module install ", "\n  module list ");
+        assertThat(help("errd -h"))
+                .startsWith("usage: safekit errd on|off")
+                .contains("\n  errd list ");
+    }
+
+    @Test
+    void a_value_is_not_a_request_for_help() {
+        assertThat(Help.isAsked(List.of("printe", "help"))).isFalse();
+        assertThat(Help.isAsked(List.of("set", "-r", "a.b", "-v", "-h"))).isFalse();
+    }
+
+    @Test
+    void the_man_page_has_every_command_and_no_text_becomes_a_roff_request() {
+        String roff = ManPage.commands();
+        for (Operation<?> each : Commands.all()) {
+            assertThat(roff).contains(".TP\n\\fB" + ManPage.escaped(new Syntax(each).brief()));
+        }
+        assertThat(ManPage.escaped(".safe -m 'a\\b'")).isEqualTo("\\&.safe \\-m \\(aqa\\eb\\(aq");
+    }
+}
