@@ -130,7 +130,7 @@ class FirewallTest {
         assertThat(said)
                 .isEqualTo(
                         """
-                        7
+                        6
                         -P INPUT DROP
                         -A INPUT -j SAFEKIT
                         -A INPUT -p tcp -m tcp --dport 22 -j ACCEPT
@@ -140,12 +140,11 @@ class FirewallTest {
                         -A SAFEKIT -p tcp -m tcp --dport 5608 -j ACCEPT
                         -A SAFEKIT -p udp -m udp --dport 8890 -j ACCEPT
                         -A SAFEKIT -p tcp -m tcp --dport 9010 -j ACCEPT
-                        -A SAFEKIT -p tcp -m tcp --dport 9453 -j ACCEPT
-                        8
+                        7
                         -P INPUT DROP
                         -P FORWARD ACCEPT
                         -P OUTPUT ACCEPT
-                        8
+                        7
                         """);
     }
 
@@ -187,7 +186,7 @@ class FirewallTest {
                         firewallcfg del web.1
                         MOVED=4900 firewallcfg add db
                         cmp now stored
-                        grep -v '\\(5608\\|8890\\|9010\\|9453\\)"' now
+                        grep -v '\\(5608\\|8890\\|9010\\)"' now
                         firewallcfg del
                         cat now stored
                         """);
@@ -196,7 +195,7 @@ class FirewallTest {
         String other = "dmz rule priority=\"1\" port port=\"9010\" protocol=\"tcp\" reject\n";
         assertThat(said)
                 .isEqualTo(
-                        "15\n"
+                        "13\n"
                                 + both.formatted("internal")
                                 + both.formatted("public")
                                 + other
@@ -244,6 +243,33 @@ class FirewallTest {
                         """);
         String repaired = "The rules of SafeKit were missing in iptables and are restored\n";
         assertThat(said).isEqualTo(repaired.repeat(3) + "-P INPUT DROP\n");
+    }
+
+    @Test
+    void port_9453_that_an_older_version_opened_is_closed_unless_the_cluster_uses_it()
+            throws Exception {
+        String said =
+                run(
+                        """
+                        cd $SAFEVAR
+                        for command in repair restore del; do
+                            firewallcfg add
+                            echo 9453/tcp >>firewall/node
+                            iptables -A SAFEKIT -p tcp --dport 9453 -j ACCEPT
+                            firewallcfg $command >/dev/null
+                            echo $command $(iptables -S | grep -o '9010\\|9453')
+                        done
+                        MOVED=9453 firewallcfg add
+                        iptables -S | grep -c 9453
+                        touch runs
+                        firewallcfg add
+                        echo 9453/tcp >>firewall/node
+                        echo 'public rule priority="4800" port port="9453" protocol="tcp" accept' |
+                            tee -a now >>stored
+                        firewallcfg restore
+                        echo firewalld $(cat now stored | grep -o '9010\\|9453' | sort -u)
+                        """);
+        assertThat(said).isEqualTo("repair 9010\nrestore 9010\ndel\n2\nfirewalld 9010\n");
     }
 
     @Test
