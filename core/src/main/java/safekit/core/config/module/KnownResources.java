@@ -41,7 +41,8 @@ public final class KnownResources {
         }
         String kind = named.substring(0, Math.max(0, named.indexOf('.')));
         boolean checked =
-                kind.equals("proc") || (Checker.TAGS.contains(kind) && !kind.equals("custom"));
+                kind.equals("proc")
+                        || (Checker.Kind.of(kind).isPresent() && !kind.equals("custom"));
         if (checked && !VALUES.contains(value)) {
             String hint = Spelling.hint(value, VALUES);
             return "no checker says '%s'%s"

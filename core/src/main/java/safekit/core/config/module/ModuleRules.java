@@ -192,12 +192,11 @@ public final class ModuleRules {
                         .filter(checker -> checker.tag().equals(pattern.resourceClass()))
                         .map(Checker::resource)
                         .toList();
-        boolean owned =
-                switch (pattern.resourceClass()) {
-                    case "tcp", "ping", "module" -> true;
-                    default -> false;
-                };
-        if (owned && !pattern.isWildcard() && !known.contains(pattern.name())) {
+        boolean mustBeDeclared =
+                Checker.Kind.of(pattern.resourceClass())
+                        .filter(Checker.Kind::mustBeDeclared)
+                        .isPresent();
+        if (mustBeDeclared && !pattern.isWildcard() && !known.contains(pattern.name())) {
             findings.warning(
                     line.source().at(),
                     "no checker sets the resource %s of the failover rule %s"

@@ -27,17 +27,12 @@ class CheckersPageTest {
             <heart><heartbeat name="lan1"/></heart>
             <user/>
             <check>
-              <tcp ident="t" when="prim"><to addr="10.0.0.7" port="80"/></tcp>
+              CHECKERS
               <tcp ident="early" when="pre"><to addr="10.0.0.7" port="80"/></tcp>
-              <ping ident="p"><to addr="10.0.0.7"/></ping>
-              <intf ident="i"><to local_addr="10.0.0.7"/></intf>
-              <ip ident="a"><to addr="10.0.0.7"/></ip>
-              <custom ident="c" when="prim" exec="c"/>
-              <module name="other"><to addr="10.0.0.7"/></module>
-              <splitbrain ident="w" exec="ping" arg="10.0.0.7"/>
             </check>
             </service></safe>
-            """;
+            """
+                    .replace("CHECKERS", CheckerKindsTest.EXAMPLES);
 
     /** What the page calls the actions; the empty one is that no rule acts. */
     private static final Map<String, String> SAID =

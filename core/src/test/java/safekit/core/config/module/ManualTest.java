@@ -68,19 +68,14 @@ class ManualTest {
             <vhost><virtualhostname name="h" envfile="f"/></vhost>
             <errd><proc name="p" class="prim"/><services names="s" class="prim"/></errd>
             <check>
-              <tcp ident="t" when="prim"><to addr="10.0.0.7" port="80"/></tcp>
-              <ping ident="p"><to addr="10.0.0.7"/></ping>
-              <intf ident="i"><to local_addr="10.0.0.7"/></intf>
-              <ip ident="a"><to addr="10.0.0.7"/></ip>
-              <custom ident="c" when="prim" exec="c"/>
-              <module name="other"><to addr="10.0.0.7"/></module>
-              <splitbrain ident="w" exec="ping" arg="10.0.0.7"/>
+              CHECKERS
               <check/>
             </check>
             <failover/>
             </service>
             </safe>
-            """;
+            """
+                    .replace("CHECKERS", CheckerKindsTest.EXAMPLES);
 
     /** Defaults that depend on something else. */
     private static final Map<String, String> DERIVED = derived();

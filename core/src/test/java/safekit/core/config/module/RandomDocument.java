@@ -2,6 +2,7 @@ package safekit.core.config.module;
 
 import java.util.List;
 import java.util.Random;
+import safekit.core.config.module.checker.Checker;
 
 /** Makes a random userconfig.xml. Most of its values are valid, some are not. */
 final class RandomDocument {
@@ -178,31 +179,32 @@ final class RandomDocument {
 
     private void checker() {
         out.append("<check>");
-        String tag = pick(List.of("tcp", "ping", "custom", "module", "ip", "intf", "splitbrain"));
+        Checker.Kind kind = pick(List.of(Checker.Kind.values()));
+        String tag = kind.tag();
         open(tag);
         set("ident", List.of("c" + serial++));
-        switch (tag) {
-            case "tcp", "ping" -> {
+        switch (kind) {
+            case TCP, PING -> {
                 set("when", WINDOWS);
                 maybe("action", ACTIONS);
                 out.append("><to addr=\"").append(pick(ADDRESSES)).append("\" port=\"80\"");
                 maybe("interval", SECONDS);
                 out.append("/></").append(tag).append(">");
             }
-            case "custom" -> {
+            case CUSTOM -> {
                 set("when", WINDOWS);
                 set("exec", List.of("x.sh", "/bin/x"));
                 maybe("arg", List.of("a 'b c'"));
                 out.append("/>");
             }
-            case "module" -> {
+            case MODULE -> {
                 out.append(" name=\"m\"");
                 out.append(
                         random.nextBoolean() ? "/>" : "><to addr=\"h\" secure=\"on\"/></module>");
             }
-            case "ip" -> out.append("><to addr=\"10.1.0.1\"/></ip>");
-            case "intf" -> out.append("><to local_addr=\"10.1.0.9\"/></intf>");
-            default -> out.append(" exec=\"ping\" arg=\"a b, ::1\"/>");
+            case IP -> out.append("><to addr=\"10.1.0.1\"/></ip>");
+            case INTF -> out.append("><to local_addr=\"10.1.0.9\"/></intf>");
+            case SPLITBRAIN -> out.append(" exec=\"ping\" arg=\"a b, ::1\"/>");
         }
         out.append("</check>\n");
     }
@@ -225,7 +227,7 @@ final class RandomDocument {
         out.append(' ').append(attribute).append("=\"").append(pick(values)).append('"');
     }
 
-    private String pick(List<String> values) {
+    private <T> T pick(List<T> values) {
         return values.get(random.nextInt(values.size()));
     }
 }
