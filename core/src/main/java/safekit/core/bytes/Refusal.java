@@ -8,16 +8,6 @@ package safekit.core.bytes;
  */
 public record Refusal(Reason reason, String sentence) {
 
-    /** The explanation, followed by what to do when the keys of the two nodes differ. */
-    public String advice() {
-        return reason == Reason.WRONG_KEY
-                ? "the keys of the two nodes differ: "
-                        + sentence
-                        + ". Install one key on both nodes (safekit module genkey or delkey, then"
-                        + " safekit config; or safekit cluster config)"
-                : sentence;
-    }
-
     /**
      * Whether a refused message still proves that its sender is alive. A message of another
      * version, key, cluster or module proves it. One that is damaged, repeated or not a message of

@@ -10,6 +10,7 @@
  *   <li>{@link safekit.core.bytes.Reader}, {@link safekit.core.bytes.Writer}: typed fields
  *   <li>{@link safekit.core.bytes.Refusal}: why input is refused, in words; {@link
  *       safekit.core.bytes.Drops} counts refusals
+ *   <li>{@link safekit.core.bytes.Mismatch}: the texts about another key, cluster or version
  * </ul>
  */
 package safekit.core.bytes;

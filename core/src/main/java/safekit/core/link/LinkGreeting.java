@@ -2,6 +2,7 @@ package safekit.core.link;
 
 import java.nio.ByteBuffer;
 import safekit.core.bytes.Bytes;
+import safekit.core.bytes.Mismatch;
 import safekit.core.bytes.Reader;
 import safekit.core.bytes.Refusal;
 import safekit.core.bytes.Refused;
@@ -51,12 +52,10 @@ public record LinkGreeting(int version, int oldest, int key, Bytes share) {
         int version = in.u16("version");
         int oldest = in.u16("oldest version understood");
         if (version < OLDEST) {
-            throw new Refused(
-                    Refusal.Reason.TOO_OLD, "its version of SafeKit is too old: upgrade that node");
+            throw Mismatch.safeadminTooOld();
         }
         if (oldest > VERSION) {
-            throw new Refused(
-                    Refusal.Reason.TOO_NEW, "its version of SafeKit is newer: upgrade this node");
+            throw Mismatch.safeadminTooNew();
         }
         int key = in.i32("key");
         return new LinkGreeting(

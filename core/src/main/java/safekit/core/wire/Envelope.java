@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
+import safekit.core.bytes.Mismatch;
 import safekit.core.bytes.Reader;
 import safekit.core.bytes.Refusal;
 import safekit.core.bytes.Refused;
@@ -74,11 +75,7 @@ public record Envelope(Header header, Reader body) {
         }
         ClusterKey key = seals.key();
         if (header.sealed() != (key != null)) {
-            throw new Refused(
-                    Refusal.Reason.WRONG_KEY,
-                    header.sealed()
-                            ? "it is sealed, but this node has no key"
-                            : "it is not sealed, but this node has a key");
+            throw Mismatch.keyOnOneNodeOnly(header.sealed());
         }
         ByteBuffer body = key == null ? clear(in, reader) : opened(in, reader, header, seals, key);
         return new Envelope(header, new Reader(body, header.newer()));
@@ -111,9 +108,7 @@ public record Envelope(Header header, Reader body) {
             throws Refused {
         int keyId = reader.i32("key id");
         if (keyId != key.id()) {
-            throw new Refused(
-                    Refusal.Reason.WRONG_KEY,
-                    "it is sealed with another key, %08x, here is the %s".formatted(keyId, key));
+            throw Mismatch.otherKey(keyId, key.toString());
         }
         int from = reader.position();
         ByteBuffer known = in.duplicate().limit(from);

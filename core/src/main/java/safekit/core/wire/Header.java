@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import safekit.core.base.Check;
+import safekit.core.bytes.Mismatch;
 import safekit.core.bytes.Reader;
 import safekit.core.bytes.Refusal;
 import safekit.core.bytes.Refused;
@@ -192,17 +193,10 @@ public record Header(
 
     private static void understood(int version, int oldest) throws Refused {
         if (version < OLDEST) {
-            throw new Refused(
-                    Refusal.Reason.TOO_OLD,
-                    "it speaks version %d, the oldest understood here is %d: upgrade that node"
-                            .formatted(version, OLDEST));
+            throw Mismatch.protocolTooOld(version, OLDEST);
         }
         if (oldest > NEWEST) {
-            throw new Refused(
-                    Refusal.Reason.TOO_NEW,
-                    "it speaks version %d and understands %d at the oldest, here is %d: upgrade"
-                                    .formatted(version, oldest, NEWEST)
-                            + " this node");
+            throw Mismatch.protocolTooNew(version, oldest, NEWEST);
         }
     }
 }

@@ -2,6 +2,7 @@ package safekit.core.wire;
 
 import java.nio.ByteBuffer;
 import safekit.core.bytes.Bytes;
+import safekit.core.bytes.Mismatch;
 import safekit.core.bytes.Reader;
 import safekit.core.bytes.Refusal;
 import safekit.core.bytes.Refused;
@@ -76,10 +77,8 @@ public record Hello(
                         in.u64("abilities"));
         in.end("greeting");
         if (hello.protection != wanted) {
-            throw new Refused(
-                    Refusal.Reason.WRONG_KEY,
-                    "node %d protects the stream by %s, this node by %s"
-                            .formatted(message.header().node(), hello.protection, wanted));
+            throw Mismatch.otherStreamProtection(
+                    message.header().node(), hello.protection.toString(), wanted.toString());
         }
         boolean sealed = hello.protection == Protection.SEALED;
         if (hello.share.length() != (sealed ? SHARE : 0)) {

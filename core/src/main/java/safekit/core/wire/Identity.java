@@ -1,5 +1,6 @@
 package safekit.core.wire;
 
+import safekit.core.bytes.Mismatch;
 import safekit.core.bytes.Refusal;
 import safekit.core.bytes.Refused;
 
@@ -21,10 +22,7 @@ public record Identity(long cluster, int module, long moduleName, int node, int 
      */
     public void check(Header header) throws Refused {
         if (header.cluster() != cluster) {
-            throw new Refused(
-                    Refusal.Reason.FOREIGN_CLUSTER,
-                    "node %d has another cluster configuration or key (signature %016x, here %016x)"
-                            .formatted(header.node(), header.cluster(), cluster));
+            throw Mismatch.otherCluster(header.node(), header.cluster(), cluster);
         }
         checkModule(header);
         if (header.node() == node || header.node() >= nodes) {
@@ -41,10 +39,7 @@ public record Identity(long cluster, int module, long moduleName, int node, int 
     /** Refuses messages of another module. */
     void checkModule(Header header) throws Refused {
         if (header.module() != module || header.moduleName() != moduleName) {
-            throw new Refused(
-                    Refusal.Reason.FOREIGN_MODULE,
-                    "it is for module number %d (name %016x), here is number %d (name %016x)"
-                            .formatted(header.module(), header.moduleName(), module, moduleName));
+            throw Mismatch.otherModule(header.module(), header.moduleName(), module, moduleName);
         }
     }
 }

@@ -2,6 +2,7 @@ package safekit.core.wire;
 
 import java.nio.ByteBuffer;
 import safekit.core.base.Check;
+import safekit.core.bytes.Mismatch;
 import safekit.core.bytes.Refusal;
 import safekit.core.bytes.Refused;
 import safekit.core.mirror.Beat;
@@ -26,9 +27,7 @@ public final class RivalCodec {
     public static Beat open(ByteBuffer in, Identity me, RivalKey key, ReplayWindow window)
             throws Refused {
         if (key instanceof RivalKey.None) {
-            throw new Refused(
-                    Refusal.Reason.WRONG_KEY,
-                    "it comes from a rival, but this node was never paired");
+            throw Mismatch.noRivalKey();
         }
         Envelope message = Envelope.open(in, me, Kind.RIVAL, seals(key));
         Beat beat = BeatCodec.read(message.body());

@@ -10,6 +10,7 @@ import javax.crypto.ShortBufferException;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import safekit.core.base.Check;
+import safekit.core.bytes.Mismatch;
 import safekit.core.bytes.Refusal;
 import safekit.core.bytes.Refused;
 import safekit.core.bytes.Writer;
@@ -108,7 +109,7 @@ public final class Sealer {
             cipher.updateAAD(bytes, known, from - known);
             cipher.doFinal(bytes, from, to - from, bytes, from);
         } catch (AEADBadTagException e) {
-            throw broken();
+            throw Mismatch.authenticationFailed();
         } catch (GeneralSecurityException e) {
             throw new Check.BrokenInvariant("opening fails by its tag only: " + e.getMessage());
         }
@@ -123,7 +124,7 @@ public final class Sealer {
         try {
             run(Cipher.DECRYPT_MODE, sequence, known, sealed, out);
         } catch (AEADBadTagException e) {
-            throw broken();
+            throw Mismatch.authenticationFailed();
         } catch (GeneralSecurityException e) {
             throw new Check.BrokenInvariant("opening fails by its tag only: " + e.getMessage());
         }
@@ -143,11 +144,6 @@ public final class Sealer {
 
     private static Refused tooShort() {
         return new Refused(Refusal.Reason.TRUNCATED, "it is too short to be sealed");
-    }
-
-    private static Refused broken() {
-        return new Refused(
-                Refusal.Reason.WRONG_KEY, "its seal is broken: another key, or it was changed");
     }
 
     private static byte[] join(byte[] before, byte[] info, int round) {

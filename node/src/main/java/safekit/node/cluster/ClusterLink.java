@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import safekit.core.balance.Neighbour;
+import safekit.core.bytes.Mismatch;
 import safekit.core.bytes.Refusal;
 import safekit.core.bytes.Refused;
 import safekit.core.config.cluster.ClusterConfig;
@@ -267,12 +268,9 @@ final class ClusterLink implements Conversation.Listener, TableExchange.Sender {
     public void refused(InetAddress from, Refusal refusal) {
         int node = nodeAt(from);
         String why =
-                switch (refusal.reason()) {
-                    case FOREIGN_CLUSTER, WRONG_KEY ->
-                            "it has another cluster configuration or key";
-                    case REPLAYED -> OLD;
-                    default -> refusal.sentence();
-                };
+                refusal.reason() == Refusal.Reason.REPLAYED
+                        ? OLD
+                        : Mismatch.ofClusterMember(refusal);
         String sentence = node == STRANGER ? from.getHostAddress() + ": " + why : why;
         hints.put(node, new Hint(System.nanoTime(), sentence));
     }

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import safekit.core.balance.Kept;
 import safekit.core.balance.Neighbour;
+import safekit.core.bytes.Mismatch;
 import safekit.core.bytes.Refusal;
 import safekit.core.farm.View;
 import safekit.core.message.Message;
@@ -311,9 +312,7 @@ final class Balancer implements FarmLink.Listener {
 
     @Override
     public void notUnderstood(String node, Refusal refusal) {
-        String why =
-                "%s is heard, but not as a member of the farm: %s"
-                        .formatted(node, refusal.advice());
+        String why = Mismatch.ofFarmMember(node, refusal);
         listener.log(Message.PRINT_EVENT.line(why).from("vipd"));
     }
 

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import safekit.core.bytes.Mismatch;
 import safekit.core.bytes.Refusal;
 import safekit.core.config.cluster.ClusterChange;
 import safekit.core.config.cluster.ClusterConfig;
@@ -237,13 +238,16 @@ final class MirrorLinks implements ClusterMove.Module {
         public void refused(String ident, Refusal refusal) {
             parts.journal()
                     .trace(
-                            "a datagram on heartbeat " + ident + " is refused: " + refusal.advice(),
+                            "a datagram on heartbeat "
+                                    + ident
+                                    + " is refused: "
+                                    + Mismatch.withKeyAdvice(refusal),
                             0);
         }
 
         @Override
         public void notUnderstood(Refusal refusal) {
-            unheard(setup.notUnderstood().sentence(setup.peerName(), refusal));
+            unheard(setup.explainRefusedPeer(refusal));
         }
 
         @Override

@@ -12,7 +12,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import safekit.core.compare.NotUnderstood;
+import safekit.core.bytes.Mismatch;
+import safekit.core.bytes.Refusal;
 import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.cluster.Lan;
 import safekit.core.config.cluster.Node;
@@ -109,9 +110,11 @@ public record ModuleSetup(
                 routes(heart, cluster, moduleId, own, peer));
     }
 
-    /** Explains why messages of another node are refused. */
-    public NotUnderstood notUnderstood() {
-        return new NotUnderstood(
+    /** Explains why the peer's heartbeats are refused, and how to fix that. */
+    public String explainRefusedPeer(Refusal refusal) {
+        return Mismatch.ofMirrorPeer(
+                peerName(),
+                refusal,
                 home.name(),
                 home.home().safe().resolve("modules").toString(),
                 home.home().cluster().resolve("cluster.zip").toString());

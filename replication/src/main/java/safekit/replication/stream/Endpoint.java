@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
+import safekit.core.bytes.Mismatch;
 import safekit.core.bytes.Refused;
 import safekit.core.wire.Lane;
 import safekit.replication.settings.ReplicationSettings;
@@ -128,7 +129,7 @@ public final class Endpoint {
         } catch (Refused refused) {
             deadline.cancel(false);
             tellKey(refused);
-            refuse(socket, refused.refusal().advice());
+            refuse(socket, Mismatch.withKeyAdvice(refused.refusal()));
         } catch (IOException broken) {
             deadline.cancel(false);
             refuse(socket, words(broken));

@@ -12,6 +12,7 @@ import java.security.SecureRandom;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.Check;
 import safekit.core.bytes.Bytes;
+import safekit.core.bytes.Mismatch;
 import safekit.core.bytes.Refusal;
 import safekit.core.bytes.Refused;
 import safekit.core.bytes.Writer;
@@ -215,7 +216,7 @@ public final class Greeting {
 
     private void refuse(Refused refused) throws IOException {
         ByteBuffer out = ByteBuffer.allocate(ROOM);
-        String sentence = refused.refusal().advice();
+        String sentence = Mismatch.withKeyAdvice(refused.refusal());
         String shortened = sentence.substring(0, Math.min(sentence.length(), SENTENCE));
         var why = otherKey(refused) ? Signal.Goodbye.Why.OTHER_KEY : Signal.Goodbye.Why.REFUSED;
         writer.begin(out, FrameType.GOODBYE, 0, 0);

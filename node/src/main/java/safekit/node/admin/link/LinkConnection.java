@@ -17,7 +17,7 @@ import java.time.Duration;
 import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.Check;
-import safekit.core.bytes.Refusal;
+import safekit.core.bytes.Mismatch;
 import safekit.core.bytes.Refused;
 import safekit.core.link.LinkGreeting;
 import safekit.core.link.LinkSeal;
@@ -148,7 +148,7 @@ final class LinkConnection implements MessageChannel {
         }
         LinkGreeting greeting = LinkGreeting.read(theirs);
         if (greeting.key() != key.id()) {
-            throw new Refused(Refusal.Reason.WRONG_KEY, "it has another key of the cluster");
+            throw Mismatch.otherClusterKey();
         }
         byte[] shared = exchange.with(greeting.share());
         return calls ? key.agreed(shared, ours, theirs) : key.agreed(shared, theirs, ours);

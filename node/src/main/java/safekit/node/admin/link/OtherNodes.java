@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.core.bytes.Mismatch;
 import safekit.core.bytes.Refusal;
 import safekit.core.bytes.Refused;
 import safekit.core.config.cluster.ClusterConfig;
@@ -106,9 +107,7 @@ final class OtherNodes {
     }
 
     private String refused(String node, Refused why) {
-        return why.reason() == Refusal.Reason.WRONG_KEY
-                ? "%1$s has another key of the cluster: copy %2$s from the node that is right to the other one, then run there: safekit cluster config %2$s"
-                        .formatted(node, home.cluster().resolve("cluster.zip"))
-                : node + ": " + why.refusal().sentence();
+        return Mismatch.ofRemoteCommand(
+                node, why.refusal(), home.cluster().resolve("cluster.zip").toString());
     }
 }

@@ -193,7 +193,7 @@ public final class ModuleWarden {
         long silence = BootClock.nanos() - understoodAt;
         if (tellsDifference && silence >= setup.settings().timeoutNanos()) {
             tellsDifference = false;
-            String why = setup.notUnderstood().sentence(setup.peerName(), refusal);
+            String why = setup.explainRefusedPeer(refusal);
             try (var log = new ModuleLog(setup.home().log())) {
                 log.write(Message.PRINT_EVENT.line(why).from("heart"), 0);
             }
