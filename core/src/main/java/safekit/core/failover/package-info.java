@@ -21,5 +21,8 @@
  *       the automaton what the rules want
  *   <li>{@link safekit.core.failover.LoopCounter}, {@link safekit.core.failover.LoopLimit}: maxloop
  * </ul>
+ *
+ * <p>{@code ModuleRules} in {@code safekit.core.config.module} collects the rules of a module. Test
+ * cases are text files in core/src/test/resources/failover.
  */
 package safekit.core.failover;

@@ -11,5 +11,8 @@
  *   <li>{@link safekit.core.message.CommandText}: what the {@code safekit} command prints
  *   <li>{@link safekit.core.message.CalledBy}: who ordered an action, in words
  * </ul>
+ *
+ * <p>Scripts may search for these texts, so they must not change. A {@code PRINT_EVENT} line gets
+ * its text from the code that logs it; search for its words.
  */
 package safekit.core.message;

@@ -6,5 +6,9 @@
  *   <li>{@link safekit.core.quarantine.ManifestLine}: one fact in one line
  *   <li>{@link safekit.core.quarantine.Manifest}: all facts about one quarantine
  * </ul>
+ *
+ * <p>{@code Overwriting} in {@code safekit.core.generation} decides whether data is saved. {@code
+ * Quarantine} and, before a first resync, {@code OwnFiles} in {@code safekit.replication.secondary}
+ * save it. {@code QuarantineProblems} reports it in {@code safekit status}.
  */
 package safekit.core.quarantine;

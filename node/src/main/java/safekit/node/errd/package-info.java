@@ -9,6 +9,10 @@
  * </ul>
  *
  * What is decided lies in {@link safekit.core.checker}.
+ *
+ * <p>{@code MonitoredProcesses} in {@code safekit.node.module} acts on the results, and {@code
+ * ApplicationCheck} reports them to {@code safekit status}. {@code ScriptServices} in {@code
+ * safekit.node.script} gives scripts the variable SERVICES.
  */
 @NullMarked
 package safekit.node.errd;

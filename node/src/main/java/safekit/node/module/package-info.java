@@ -24,5 +24,8 @@
  * {@code safekit.node.address}, {@code safekit.node.module.replication} and {@code
  * safekit.node.module.report} (log and resources). Nobody uses the classes here: safeadmin starts
  * the process and asks it on its socket.
+ *
+ * <p>{@code ModuleParts.reconfigure} and {@code MirrorLinks} apply a new configuration while the
+ * module runs.
  */
 package safekit.node.module;

@@ -21,5 +21,10 @@
  * checker} ({@code <check>}). Each has records for what an element says, a {@code *Reader} that
  * makes them from the file, and an {@code *Xml} that writes them to the complete XML
  * (safeconf.xml), which gives the same records when it is read.
+ *
+ * <p>After changing an element or a default, run the tests with {@code -Drewrite=true}: {@code
+ * ManualTest} then rewrites the tables in docs/manual, and other tests the stored {@code
+ * *.safeconf} and {@code *.findings} files. The defaults in {@code ModuleReaderTest} must be
+ * changed by hand. A configured module keeps an old default until its next {@code safekit config}.
  */
 package safekit.core.config.module;

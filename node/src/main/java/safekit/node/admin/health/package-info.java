@@ -8,5 +8,8 @@
  *       status}.
  *   <li>{@link safekit.node.admin.health.BypassMonitor} looks for writes that bypass replication.
  * </ul>
+ *
+ * <p>{@code Bypasses} in {@code safekit.linux.mount} detects those writes. The script {@code
+ * private/bin/setids} changes the uids that the check complains about.
  */
 package safekit.node.admin.health;
