@@ -11,5 +11,7 @@ module safekit.api {
 
     exports safekit.api;
     exports safekit.api.catalog;
+    exports safekit.api.control;
     exports safekit.api.job;
+    exports safekit.api.replication;
 }

@@ -54,12 +54,12 @@ public record Problem(
 
     /**
      * The problem as the command line prints it: {@code message: cause; advice}. Advice that begins
-     * with a capital letter is a sentence of its own.
+     * with a capital letter is a sentence of its own, and with a line break a line of its own.
      */
     public String text() {
         String text = cause.isEmpty() ? message : message + ": " + cause;
-        if (advice.isEmpty()) {
-            return text;
+        if (advice.isEmpty() || advice.startsWith("\n")) {
+            return text + advice;
         }
         if (Character.isUpperCase(advice.charAt(0))) {
             return text + ". " + advice;

@@ -10,129 +10,201 @@ import safekit.api.Operation.Trait;
 import safekit.api.Parameter;
 import safekit.api.Parameter.Suggestions;
 import safekit.api.Role;
+import safekit.api.control.LoopStatus;
+import safekit.api.control.ReachedState;
 
 /** The operations that start and stop modules and change their roles. */
 public final class ControlOperations {
     static final Subject SUBJECT = new Subject(Group.CONTROL);
 
-    public static final Parameter<Boolean> FULLSYNC = Parameter.flag("fullsync").asWord();
-    public static final Parameter<Boolean> NOSYNC = Parameter.flag("nosync").asWord();
-    public static final Parameter<Boolean> DISCARD = Parameter.flag("discard").asWord();
+    public static final Parameter<Boolean> FULLSYNC =
+            Parameter.flag("fullsync").asWord().described("make the next resync compare all data");
+    public static final Parameter<Boolean> NOSYNC =
+            Parameter.flag("nosync")
+                    .asWord()
+                    .described("do not resync the new secondary until safekit second is run there");
+    public static final Parameter<Boolean> DISCARD =
+            Parameter.flag("discard")
+                    .asWord()
+                    .described(
+                            "let the first resync replace this node's files without saving them in the quarantine");
     public static final Parameter<String> SINCE =
-            Parameter.text("date").asOption("-d", "date").required().suggesting(Suggestions.DATES);
+            Parameter.text("date")
+                    .asOption("-d", "date")
+                    .required()
+                    .suggesting(Suggestions.DATES)
+                    .described(
+                            "the date of the backup: 2026-12-20, \"2026-12-20 03:10:00\" or 2026-12-20T03:10:00, in local time, or in UTC with a trailing Z");
     public static final Parameter<Integer> TIMEOUT =
-            Parameter.number("seconds").asOption("-t", "seconds").withDefault(0);
+            Parameter.number("seconds")
+                    .asOption("-t", "seconds")
+                    .withDefault(0)
+                    .described("fail after this time; 0 means no limit");
     public static final Parameter<String> STATE =
-            Parameter.choice("state", "STOP", "ALONE", "UP", "PRIM", "SECOND").asWord().required();
+            Parameter.choice("state", "STOP", "ALONE", "UP", "PRIM", "SECOND")
+                    .asWord()
+                    .required()
+                    .described("the state to wait for");
 
     public static final Operation<Done> START =
             SUBJECT.action("start", Role.CONTROL)
                     .summary("start a module")
+                    .description(
+                            "The module finds its role by itself. The command returns when the module has begun to start, or after 3 s; use waitstart to learn whether the application runs. If the module is still stopping, the command waits for that first.")
                     .with(MODULE)
                     .withAuthor()
                     .is(Trait.EVERYDAY)
+                    .example("safekit start -m db", "start the module on this node")
                     .add();
 
     public static final Operation<Done> STOP =
             SUBJECT.action("stop", Role.CONTROL)
                     .summary("stop a module")
+                    .description(
+                            "If this node is the primary, the secondary takes over. The command returns when the module has accepted it. The module stays stopped until it is started again.")
                     .with(MODULE)
                     .withAuthor()
                     .is(Trait.EVERYDAY)
+                    .example("safekit stop -m db", "stop the module on this node")
                     .add();
 
     public static final Operation<Done> RESTART =
             SUBJECT.action("restart", Role.CONTROL)
                     .summary("restart the application without a failover")
+                    .description(
+                            "Runs the stop scripts and then the start scripts. The node keeps its role and the virtual IP addresses.")
                     .with(MODULE)
                     .withAuthor()
+                    .example("safekit restart -m db", "restart the application on this node")
                     .add();
 
     public static final Operation<Done> STOPSTART =
             SUBJECT.action("stopstart", Role.CONTROL)
                     .summary("stop a module completely and start it again")
+                    .description(
+                            "If this node is the primary, the secondary takes over in the meantime.")
                     .with(MODULE)
                     .withAuthor()
+                    .example("safekit stopstart -m db", "fail over and rejoin as secondary")
                     .add();
 
     public static final Operation<Done> FORCESTOP =
             SUBJECT.action("forcestop", Role.CONTROL)
                     .summary("stop a module that does not react to stop")
+                    .description("Whatever does not end in time is killed.")
                     .with(MODULE)
                     .withAuthor()
+                    .example("safekit forcestop -m db", "end a stop script that hangs")
                     .add();
 
     public static final Operation<Done> SWAP =
             SUBJECT.action("swap", Role.CONTROL)
                     .summary("switch over: exchange the roles of primary and secondary")
+                    .description(
+                            "Run it on either node of a mirror while they are PRIM Ready and SECOND Ready. The command returns when the module has accepted it.")
                     .with(MODULE)
                     .withAuthor()
                     .with(NOSYNC)
                     .is(Trait.EVERYDAY)
+                    .example("safekit swap -m db", "move the application to the other node")
                     .add();
 
     public static final Operation<Done> PRIM =
             SUBJECT.action("prim", Role.CONTROL)
                     .summary("start a mirror as primary")
+                    .description(
+                            "Use it for the first start, and when you know that the other node will not come back. It is refused while the other node is reachable and has newer data. The command returns when the module has accepted or refused the role; if the other node is unreachable, it reports after 3 s that the module is still waiting for it.")
                     .with(MODULE)
                     .withAuthor()
                     .with(FULLSYNC)
+                    .example("safekit prim -m db", "start on the node that has the data")
                     .add();
 
     public static final Operation<Done> PRIMFORCE =
             SUBJECT.action("primforce", Role.CONTROL)
                     .summary("start a mirror as primary even if its data is inconsistent")
+                    .description(
+                            "Like prim, but also with outdated or partly resynced data. Changes that only the other node has are lost, or moved to its quarantine.")
                     .with(MODULE)
                     .withAuthor()
+                    .example(
+                            "safekit primforce -m db",
+                            "start although the other node's data is newer")
                     .add();
 
     public static final Operation<Done> SECOND =
             SUBJECT.action("second", Role.CONTROL)
                     .summary("start a mirror as secondary")
+                    .description(
+                            "It is refused if the other node is not primary. With fullsync, this node gives up its own data. The command returns when the module has accepted or refused the role.")
                     .with(MODULE)
                     .withAuthor()
                     .with(DISCARD, FULLSYNC)
+                    .example("safekit second -m db", "start and resync from the primary")
                     .add();
 
     public static final Operation<Done> SECONDFORCE =
             SUBJECT.action("secondforce", Role.CONTROL)
                     .summary("start as secondary and resync only files newer than a date")
+                    .description(
+                            "Like second, for a node on which a backup of that date has been restored.")
                     .with(MODULE)
                     .withAuthor()
                     .with(SINCE)
+                    .example(
+                            "safekit secondforce -m db -d 2026-12-19",
+                            "copy only what has changed since the backup")
                     .add();
 
     public static final Operation<Done> SHUTDOWN =
             SUBJECT.action("shutdown", Role.CONTROL)
                     .summary("stop all modules on this node")
+                    .description("The command returns when they have stopped.")
                     .withAuthor()
+                    .example("safekit shutdown", "stop everything before working on the server")
                     .add();
 
-    public static final Operation<Done> WAITSTART =
-            SUBJECT.query("waitstart", Role.MONITOR, Done.class)
+    public static final Operation<ReachedState> WAITSTART =
+            SUBJECT.query("waitstart", Role.MONITOR, ReachedState.class)
                     .summary("wait until a module has started")
+                    .description(
+                            "The exit code is 0 when the module is Ready, and 1 if it has stopped, is blocked in WAIT, or the time is up.")
                     .with(MODULE, TIMEOUT)
+                    .example(
+                            "safekit waitstart -m db -t 60",
+                            "wait up to a minute for the application")
                     .add();
 
-    public static final Operation<Done> WAITSTOP =
-            SUBJECT.query("waitstop", Role.MONITOR, Done.class)
+    public static final Operation<ReachedState> WAITSTOP =
+            SUBJECT.query("waitstop", Role.MONITOR, ReachedState.class)
                     .summary("wait until a module has stopped")
+                    .description("The exit code is 1 if the time is up.")
                     .with(MODULE, TIMEOUT)
+                    .example("safekit waitstop -m db", "wait until the application has stopped")
                     .add();
 
-    public static final Operation<Done> WAITSTATE =
-            SUBJECT.query("waitstate", Role.MONITOR, Done.class)
+    public static final Operation<ReachedState> WAITSTATE =
+            SUBJECT.query("waitstate", Role.MONITOR, ReachedState.class)
                     .summary("wait until a module has reached a state")
+                    .description(
+                            "Except for STOP, the module must also be Ready. The exit code is 1 if the module has stopped or the time is up.")
                     .with(MODULE, TIMEOUT, STATE)
+                    .example(
+                            "safekit waitstate SECOND -m db -t 600", "wait for the end of a resync")
                     .add();
 
-    public static final Operation<Done> INCLOOP =
-            SUBJECT.action("incloop", Role.CONTROL)
+    public static final Operation<LoopStatus> INCLOOP =
+            SUBJECT.action("incloop", Role.CONTROL, LoopStatus.class)
                     .summary("increment the restart loop counter")
+                    .description(
+                            "Counts one automatic repair. The exit code is 1 if that is more than maxloop allows.")
                     .with(MODULE)
                     .withAuthor()
                     .is(Trait.IMMEDIATE)
                     .in(Group.SCRIPTING)
+                    .example(
+                            "safekit incloop -m db -i repair.sh",
+                            "count a repair that a script has made")
                     .add();
 
     public static final Operation<Done> RESETLOOP =
@@ -142,14 +214,17 @@ public final class ControlOperations {
                     .withAuthor()
                     .is(Trait.IMMEDIATE)
                     .in(Group.SCRIPTING)
+                    .example("safekit resetloop -m db", "set the counter to 0")
                     .add();
 
-    public static final Operation<Done> CHECKLOOP =
-            SUBJECT.query("checkloop", Role.MONITOR, Done.class)
+    public static final Operation<LoopStatus> CHECKLOOP =
+            SUBJECT.query("checkloop", Role.MONITOR, LoopStatus.class)
                     .summary("check whether the restart limit is reached")
+                    .description("The exit code is 1 if maxloop has been exceeded.")
                     .with(MODULE)
                     .withAuthor()
                     .in(Group.SCRIPTING)
+                    .example("safekit checkloop -m db", "test whether another repair is allowed")
                     .add();
 
     private ControlOperations() {}

@@ -27,24 +27,27 @@ import safekit.core.mirror.Order;
 import safekit.node.admin.command.AddressVerbs;
 import safekit.node.admin.command.ClusterVerbs;
 import safekit.node.admin.command.Commands;
-import safekit.node.admin.command.DataVerbs;
 import safekit.node.admin.command.DeliveryVerbs;
-import safekit.node.admin.command.DrainVerbs;
 import safekit.node.admin.command.FarmVerbs;
 import safekit.node.admin.command.InitVerbs;
 import safekit.node.admin.command.InstallVerbs;
-import safekit.node.admin.command.MaintenanceVerbs;
-import safekit.node.admin.command.ModuleVerbs;
 import safekit.node.admin.command.ProcessVerbs;
 import safekit.node.admin.command.QuarantineVerbs;
-import safekit.node.admin.command.RfsVerbs;
 import safekit.node.admin.command.StateVerbs;
 import safekit.node.admin.command.StatusVerb;
-import safekit.node.admin.command.SwitchVerbs;
 import safekit.node.admin.command.UpgradeVerbs;
 import safekit.node.admin.command.WhatIfVerb;
 import safekit.node.admin.command.WhyVerb;
 import safekit.node.admin.handler.JobHandlers;
+import safekit.node.admin.handler.control.DrainHandlers;
+import safekit.node.admin.handler.control.LoopHandlers;
+import safekit.node.admin.handler.control.MaintenanceHandlers;
+import safekit.node.admin.handler.control.StartHandlers;
+import safekit.node.admin.handler.control.StopHandlers;
+import safekit.node.admin.handler.control.SwitchHandlers;
+import safekit.node.admin.handler.control.WaitHandlers;
+import safekit.node.admin.handler.replication.ComparisonHandlers;
+import safekit.node.admin.handler.replication.ResyncHandlers;
 import safekit.node.admin.health.CurrentMembers;
 import safekit.node.admin.health.ModuleProbe;
 import safekit.node.admin.install.ConfigSignature;
@@ -62,8 +65,10 @@ import safekit.node.admin.supervision.BootStarts;
 import safekit.node.admin.supervision.ClusterSight;
 import safekit.node.admin.supervision.Endings;
 import safekit.node.admin.supervision.Launcher;
+import safekit.node.admin.supervision.ModuleCalls;
 import safekit.node.admin.supervision.ModuleStates;
 import safekit.node.admin.supervision.Reserve;
+import safekit.node.admin.supervision.Shutdown;
 import safekit.node.admin.supervision.Stops;
 import safekit.node.admin.supervision.Supervisor;
 import safekit.node.admin.supervision.VolumeWatch;
@@ -104,7 +109,7 @@ final class Daemon implements AutoCloseable {
     private volatile boolean adopted;
 
     private final InstallVerbs installVerbs;
-    private final ModuleVerbs moduleVerbs;
+
     private final Commands commands;
     private final Handlers handlers = new Handlers();
     private final Jobs jobs = new Jobs(_ -> {});
@@ -240,14 +245,36 @@ final class Daemon implements AutoCloseable {
                         new Heard(members));
         this.missed = new MissedConfigurations(home, cluster, members, deliveries, here);
         this.bootStarts = new BootStarts(modules, supervisor, later, this::beforeStart);
-        this.moduleVerbs =
-                new ModuleVerbs(modules, supervisor, bootStarts, states, stops, parts.records());
+
         this.orders = new NodeOrders(home, here, deliveries::pack, cluster, members::isOff);
         this.volumes = new VolumeWatch(home, modules, supervisor, bootStarts, parts.standIn());
         var probe =
                 new ModuleProbe(supervisor.questions(), conditions, supervisor.settings().sight());
         this.health = new HealthParts(home, cluster, members, probe, commands, here);
         register(parts.records(), nodes);
+        registerControl(parts.records(), stops);
+    }
+
+    private void registerControl(Records records, Stops stops) {
+        ModuleCalls calls = supervisor.questions();
+        new StartHandlers(modules, supervisor, bootStarts, stops, records).register(handlers);
+        new StopHandlers(modules, supervisor, bootStarts, stops).register(handlers);
+        new WaitHandlers(modules, supervisor, bootStarts, states, new Endings(records))
+                .register(handlers);
+        new LoopHandlers(modules, supervisor).register(handlers);
+        var switches = new SwitchHandlers(home, modules, supervisor, records);
+        switches.register(handlers);
+        problems.addSource("the switches", switches::notices);
+        new MaintenanceHandlers(modules, states, maintenance, members).register(handlers);
+        new DrainHandlers(
+                        modules,
+                        states,
+                        maintenance,
+                        members,
+                        new LocalModules(modules, conditions, calls))
+                .register(handlers);
+        new ResyncHandlers(modules, supervisor, records).register(handlers);
+        new ComparisonHandlers(modules, calls).register(handlers);
     }
 
     private void register(Records records, KnownNodes nodes) {
@@ -255,12 +282,6 @@ final class Daemon implements AutoCloseable {
         new JobHandlers(jobs).register(handlers);
         installVerbs.register(commands);
         deliveries.register(commands);
-        moduleVerbs.register(commands);
-        new RfsVerbs(modules, supervisor, records).register(commands);
-        new DataVerbs(modules, supervisor).register(commands);
-        var switches = new SwitchVerbs(home, modules, supervisor, records);
-        switches.register(commands);
-        problems.addSource("the switches", switches::notices);
         new ProcessVerbs(home).register(commands);
         new FarmVerbs(modules, supervisor).register(commands);
         new AddressVerbs(modules, supervisor).register(commands);
@@ -275,8 +296,6 @@ final class Daemon implements AutoCloseable {
         var status = new StatusVerb(home, modules, cluster, nodes, local, current);
         status.register(commands);
         new UpgradeVerbs(home, local, bootStarts::awaits).register(commands);
-        new MaintenanceVerbs(modules, states, maintenance, members).register(commands);
-        new DrainVerbs(modules, states, maintenance, members, local).register(commands);
         new WhyVerb(modules, records).register(commands);
         new StateVerbs(modules, supervisor, states, records, members::refused).register(commands);
     }
@@ -357,7 +376,7 @@ final class Daemon implements AutoCloseable {
         later.shutdownNow();
         supervisor.close();
         bootStarts.noteRunning();
-        moduleVerbs.stopAll("root", sink);
+        new Shutdown(supervisor).stopAll("root", sink);
     }
 
     /** The name of this node; empty when no cluster is configured. */

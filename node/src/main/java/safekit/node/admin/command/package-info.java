@@ -5,7 +5,6 @@
  *   <li>{@link safekit.node.admin.command.Commands}: finds the command for a request; {@code
  *       Invocation}: one call.
  *   <li>{@code *Verbs}, {@code *Verb}: what the commands do, by subject.
- *   <li>{@code StartDecision}: what {@code prim} and {@code second} wait for.
  * </ul>
  */
 package safekit.node.admin.command;

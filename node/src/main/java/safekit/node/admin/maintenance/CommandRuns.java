@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import safekit.api.CommandFailed;
+import safekit.api.Problem;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
@@ -64,9 +65,9 @@ public record CommandRuns(Modules modules, ModuleStates states, MaintenanceKeepe
         DisplayState state = settled(name, reporter);
         if (state.state() == ModuleState.WAIT) {
             throw new CommandFailed(
-                    ("%1$s is waiting and could start the application at any moment: stop it first"
-                                    + " with safekit stop -m %1$s")
-                            .formatted(name));
+                            Problem.Code.CONFLICT,
+                            name + " is waiting and could start the application at any moment")
+                    .advise("stop it first with %s", "safekit stop -m " + name);
         }
         List<SystemdUnit> units = ServiceGuard.units(config);
         var run =
@@ -79,7 +80,8 @@ public record CommandRuns(Modules modules, ModuleStates states, MaintenanceKeepe
                         ServiceGuard.ids(units, unit -> !ServiceGuard.isEnabled(unit)));
         keeper.record(module, run);
         if (settled(name, reporter).state().serves() != state.state().serves()) {
-            throw new CommandFailed(name + " has just changed its role: run the command again");
+            throw new CommandFailed(Problem.Code.BUSY, name + " has just changed its role")
+                    .advise("run the command again");
         }
         if (state.state().serves()) {
             reporter.warn(
@@ -110,7 +112,8 @@ public record CommandRuns(Modules modules, ModuleStates states, MaintenanceKeepe
         String name = module.name();
         RunRecord run = RunRecord.read(module);
         if (run == null || run.ended()) {
-            throw new CommandFailed("no maintenance command is running for " + name);
+            throw new CommandFailed(
+                    Problem.Code.NOT_FOUND, "no maintenance command is running for " + name);
         }
         boolean mayRestart = succeeded;
         try {
@@ -139,9 +142,10 @@ public record CommandRuns(Modules modules, ModuleStates states, MaintenanceKeepe
         }
         if (!failure.isEmpty()) {
             throw new CommandFailed(
-                    ("%1$s: %2$s, so supervision stays off on this node. When the cause is fixed:"
-                                    + " safekit restart -m %1$s")
-                            .formatted(name, failure));
+                            Problem.Code.FAILED,
+                            "%s: %s, so supervision stays off on this node"
+                                    .formatted(name, failure))
+                    .advise("When the cause is fixed: %s", "safekit restart -m " + name);
         }
     }
 
@@ -163,17 +167,17 @@ public record CommandRuns(Modules modules, ModuleStates states, MaintenanceKeepe
             throws IOException, CommandFailed {
         if (!allowed) {
             throw new CommandFailed(
-                    ("%1$s: %2$s. The command failed, so the application may be half upgraded and is"
-                                    + " not restarted. When the cause is fixed: safekit restart -m %1$s")
-                            .formatted(name, why));
+                            Problem.Code.FAILED,
+                            "%s: %s. The command failed, so the application may be half upgraded and is not restarted"
+                                    .formatted(name, why))
+                    .advise("When the cause is fixed: %s", "safekit restart -m " + name);
         }
         reporter.warn("%s: %s. Restarting the application.".formatted(name, why));
         DisplayState _ = settled(name, reporter);
         restart.run();
         if (!settled(name, reporter).state().serves()) {
-            throw new CommandFailed(
-                    "%1$s: the application did not start. The reason: safekit why -m %1$s"
-                            .formatted(name));
+            throw new CommandFailed(Problem.Code.FAILED, name + ": the application did not start")
+                    .advise("The reason: %s", "safekit why -m " + name);
         }
     }
 
@@ -207,7 +211,8 @@ public record CommandRuns(Modules modules, ModuleStates states, MaintenanceKeepe
         reporter.warn("%s: waiting for the end of %s.".formatted(name, states.of(name)));
         if (!states.await(name, stable, SETTLE_SECONDS, reporter)) {
             throw new CommandFailed(
-                    "%s is still %s: safekit status shows why".formatted(name, states.of(name)));
+                            Problem.Code.TIMEOUT, "%s is still %s".formatted(name, states.of(name)))
+                    .advise("%s shows why", "safekit status");
         }
         return states.of(name);
     }
@@ -215,7 +220,9 @@ public record CommandRuns(Modules modules, ModuleStates states, MaintenanceKeepe
     private ModuleConfig config(ModuleHome module) throws IOException, CommandFailed {
         ModuleConfig config = modules.active(module.name());
         if (config == null) {
-            throw new CommandFailed("the module %s is not configured".formatted(module.name()));
+            throw new CommandFailed(
+                    Problem.Code.CONFLICT,
+                    "the module %s is not configured".formatted(module.name()));
         }
         return config;
     }

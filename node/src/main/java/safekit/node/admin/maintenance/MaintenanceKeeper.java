@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.api.Problem;
 import safekit.core.base.DisplayState;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.service.Mode;
@@ -150,6 +151,7 @@ public final class MaintenanceKeeper implements AutoCloseable {
         RunRecord before = run.ended() ? null : currentRun(module);
         if (before != null && !before.ended()) {
             throw new CommandFailed(
+                    Problem.Code.BUSY,
                     "a maintenance command of %s is already running for %s (process %d)"
                             .formatted(before.author(), module.name(), before.owner().id()));
         }
@@ -165,7 +167,7 @@ public final class MaintenanceKeeper implements AutoCloseable {
     synchronized void blockServices(ModuleHome module, RunRecord run)
             throws IOException, CommandFailed {
         if (!run.equals(RunRecord.read(module))) {
-            throw new CommandFailed("the maintenance command has ended");
+            throw new CommandFailed(Problem.Code.CONFLICT, "the maintenance command has ended");
         }
         ServiceGuard.block(module, run.inactive());
     }
@@ -179,7 +181,10 @@ public final class MaintenanceKeeper implements AutoCloseable {
     public synchronized void requireApplied(String module) throws CommandFailed {
         String why = failures.get(module);
         if (why != null) {
-            throw new CommandFailed(module + ": the maintenance settings are not applied: " + why);
+            throw new CommandFailed(
+                            Problem.Code.FAILED,
+                            module + ": the maintenance settings are not applied")
+                    .because(why);
         }
     }
 
@@ -365,7 +370,9 @@ public final class MaintenanceKeeper implements AutoCloseable {
                         .questions()
                         .askPatiently(module, request, output -> said.append(output.text()));
         if (code != 0) {
-            throw new CommandFailed("the module's process answers: " + said.toString().strip());
+            throw new CommandFailed(
+                    Problem.Code.FAILED,
+                    "the module's process answers: " + said.toString().strip());
         }
         return Observation.parse(said.toString());
     }

@@ -1,6 +1,8 @@
 package safekit.node.admin.supervision;
 
 import java.util.List;
+import safekit.api.CommandFailed;
+import safekit.api.Problem;
 import safekit.core.message.LogLine;
 import safekit.core.message.Message;
 import safekit.core.why.Ending;
@@ -24,14 +26,13 @@ public record Endings(Records records) {
     }
 
     /**
-     * Says that the module did not start, for example, with the reason and the command that tells
-     * more.
+     * A failure that gives the reason for the module's last stop.
      *
-     * @param what what happened to the module
+     * @param what happened to the module, such as {@code did not start}
      */
-    public String sentence(String module, String what) {
-        String reason = of(module).reason();
-        return "the module %1$s %2$s%3$s\nsafekit why -m %1$s tells how it came to that"
-                .formatted(module, what, reason.isEmpty() ? "" : ": " + reason);
+    public CommandFailed failure(String module, String what) {
+        return new CommandFailed(Problem.Code.FAILED, "the module %s %s".formatted(module, what))
+                .because(of(module).reason())
+                .advise("\n%s tells how it came to that", "safekit why -m " + module);
     }
 }

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.api.Problem;
 import safekit.core.local.LocalMessage.Output;
 import safekit.core.local.LocalMessage.Request;
 import safekit.node.home.Home;
@@ -40,8 +41,9 @@ public record ModuleCalls(Home home, Predicate<String> runs) {
         try (LocalConnection connection = connect(name)) {
             if (connection == null) {
                 throw new CommandFailed(
-                        "the module %1$s is not running: start it with safekit start -m %1$s"
-                                .formatted(name));
+                                Problem.Code.CONFLICT,
+                                "the module %s is not running".formatted(name))
+                        .advise("start it with %s", "safekit start -m " + name);
             }
             return connection.ask(request, sink);
         }

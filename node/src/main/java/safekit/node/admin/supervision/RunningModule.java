@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import safekit.api.CommandFailed;
+import safekit.api.Problem;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.StaticChange;
 import safekit.core.config.module.StaticChanges;
@@ -59,9 +60,8 @@ public final class RunningModule implements Configuration.User {
 
     /** Refuses a command because the module runs. */
     public static CommandFailed refusal(String name, String why) {
-        return new CommandFailed(
-                "the module %1$s %2$s: stop it first with safekit stop -m %1$s"
-                        .formatted(name, why));
+        return new CommandFailed(Problem.Code.CONFLICT, "the module %s %s".formatted(name, why))
+                .advise("stop it first with %s", "safekit stop -m " + name);
     }
 
     private static boolean same(Path one, Path other) throws IOException {
@@ -74,7 +74,9 @@ public final class RunningModule implements Configuration.User {
         for (String each : switches) {
             String value = each.equals(UserSetting.FAILOVER) && !failover ? "off" : "on";
             if (questions.ask(name, Request.of("safeadmin", each, value), this::warn) != 0) {
-                throw new CommandFailed("the module %s did not set %s back".formatted(name, each));
+                throw new CommandFailed(
+                        Problem.Code.FAILED,
+                        "the module %s did not set %s back".formatted(name, each));
             }
         }
     }
@@ -83,7 +85,8 @@ public final class RunningModule implements Configuration.User {
     public void reconfigure() throws IOException, CommandFailed {
         int code = questions.ask(name, Request.of("safeadmin", "config"), this::warn);
         if (code != 0) {
-            throw new CommandFailed("the module " + name + " did not take it over");
+            throw new CommandFailed(
+                    Problem.Code.CONFLICT, "the module " + name + " did not take it over");
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.api.Problem;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.message.Message;
 import safekit.core.mirror.Order;
@@ -34,7 +35,10 @@ final class StartConditions {
                 log.write(Message.PRINT_EVENT.line("start refused: " + unmet).from("safeadmin"), 0);
             }
         }
-        throw new CommandFailed("the module %s cannot start: %s".formatted(module.name(), unmet));
+        throw new CommandFailed(
+                        Problem.Code.CONFLICT,
+                        "the module %s cannot start".formatted(module.name()))
+                .because(unmet);
     }
 
     /** The volumes come first: without its volume a directory is missing, but must not be made. */

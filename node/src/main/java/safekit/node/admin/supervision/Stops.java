@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import safekit.api.CommandFailed;
+import safekit.api.Problem;
 import safekit.node.local.Reporter;
 
 /**
@@ -44,7 +45,8 @@ public final class Stops {
         boolean told = false;
         while (isStopping(module)) {
             if (reporter.isAbandoned()) {
-                throw new CommandFailed("nobody waits for this command any more");
+                throw new CommandFailed(
+                        Problem.Code.CANCELLED, "nobody waits for this command any more");
             }
             giveWay(module, command, before);
             if (!told && System.nanoTime() - begun > SILENT.toNanos()) {
@@ -66,9 +68,8 @@ public final class Stops {
 
     private void giveWay(String module, String command, int ordersBefore) throws CommandFailed {
         if (orders.getOrDefault(module, 0) != ordersBefore) {
-            throw new CommandFailed(
-                    "%s given up: the module %s was ordered to stop meanwhile"
-                            .formatted(command, module));
+            throw new CommandFailed(Problem.Code.CANCELLED, command + " given up")
+                    .because("the module %s was ordered to stop meanwhile".formatted(module));
         }
     }
 

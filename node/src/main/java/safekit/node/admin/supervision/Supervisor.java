@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.api.Problem;
 import safekit.core.mirror.Order;
 import safekit.node.admin.install.Configuration;
 import safekit.node.admin.install.Modules;
@@ -144,17 +145,22 @@ public final class Supervisor implements AutoCloseable {
                 .toList();
     }
 
+    private static CommandFailed busy(String name) {
+        return new CommandFailed(Problem.Code.BUSY, "another command works on the module " + name)
+                .advise("wait for it");
+    }
+
     /** Starts the process of a configured module. Refuses when one runs. */
     public synchronized void start(String name, Order order) throws IOException, CommandFailed {
         if (closing) {
-            throw new CommandFailed("safeadmin is stopping");
+            throw new CommandFailed(Problem.Code.BUSY, "safeadmin is stopping");
         }
         if (running.containsKey(name)) {
-            throw new CommandFailed("the module " + name + " is already running");
+            throw new CommandFailed(
+                    Problem.Code.CONFLICT, "the module " + name + " is already running");
         }
         if (reserved.contains(name)) {
-            throw new CommandFailed(
-                    "another command works on the module " + name + ": wait for it");
+            throw busy(name);
         }
         ModuleHome module = modules.requiredActive(name);
         Files.createDirectories(module.userVar());
@@ -293,8 +299,7 @@ public final class Supervisor implements AutoCloseable {
     public void whileNoneStarts(String name, ExclusiveWork work) throws IOException, CommandFailed {
         synchronized (this) {
             if (!reserved.add(name)) {
-                throw new CommandFailed(
-                        "another command works on the module " + name + ": wait for it");
+                throw busy(name);
             }
         }
         try {

@@ -1,20 +1,21 @@
-package safekit.node.admin.command;
+package safekit.node.admin.handler.control;
 
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.api.Problem;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.mirror.Command;
 import safekit.core.mirror.Phase;
 import safekit.core.why.StartLog;
+import safekit.node.admin.operation.Call;
 import safekit.node.admin.supervision.Endings;
 import safekit.node.admin.supervision.ModuleStates;
 import safekit.node.admin.supervision.Supervisor;
 import safekit.node.admin.warden.Records;
-import safekit.node.local.Answer;
 import safekit.node.store.LogEntry;
 
 /**
@@ -47,13 +48,13 @@ final class StartDecision {
      *
      * @param mark the last line of its log before it was started
      */
-    void await(String module, Command command, long mark, Answer answer)
+    void await(String module, Command command, long mark, Call call)
             throws IOException, CommandFailed {
         Duration timeout = supervisor.settings().timeout(module);
         Duration toAnswer = TO_ANSWER.plus(supervisor.settings().doubt(module));
         long begun = System.nanoTime();
         long asked = 0;
-        while (!answer.isAbandoned()) {
+        while (!call.isAbandoned()) {
             boolean runs = supervisor.runs(module);
             ModuleStates.SignOfLife pulse = runs ? states.pulse(module) : null;
             if (pulse != null && isDecided(pulse.phase())) {
@@ -66,7 +67,7 @@ final class StartDecision {
             if (pulse != null && pulse.phase() == Phase.STARTING) {
                 boolean hindered = pulse.state().substate() == Substate.NotReady;
                 if (hindered || System.nanoTime() - begun > TO_START.toNanos()) {
-                    answer.line(
+                    call.step(
                             "The module %1$s still starts (%2$s): safekit log -m %1$s says what it waits for"
                                     .formatted(module, pulse.state()));
                     return;
@@ -80,7 +81,7 @@ final class StartDecision {
                                 || (command == Command.prim && pulse.consistent());
                 Duration patience = free ? toAnswer : timeout.plus(TO_END);
                 if (now - asked > patience.toNanos()) {
-                    answer.line(waiting(module, command, pulse, timeout));
+                    call.step(waiting(module, command, pulse, timeout));
                     return;
                 }
             }
@@ -94,10 +95,10 @@ final class StartDecision {
      *
      * @param mark the last line of its log before it was started
      */
-    void awaitBegin(String module, long mark, Answer answer) throws IOException, CommandFailed {
+    void awaitBegin(String module, long mark, Call call) throws IOException, CommandFailed {
         long begun = System.nanoTime();
-        while (!answer.isAbandoned() && System.nanoTime() - begun < TO_ANSWER.toNanos()) {
-            if (!supervisor.runs(module) && hasEnded(module, mark, answer)) {
+        while (!call.isAbandoned() && System.nanoTime() - begun < TO_ANSWER.toNanos()) {
+            if (!supervisor.runs(module) && hasEnded(module, mark, call)) {
                 return;
             }
             ModuleStates.SignOfLife pulse = states.pulse(module);
@@ -119,17 +120,17 @@ final class StartDecision {
      * began. Returns false when its process died without a word, because safeadmin starts the next
      * one at once.
      */
-    private boolean hasEnded(String module, long mark, Answer answer) throws CommandFailed {
+    private boolean hasEnded(String module, long mark, Call call) throws CommandFailed {
         boolean restarts = supervisor.running().contains(module);
         StartLog log = logAfter(module, mark);
         if (restarts && log.lastWords() == null) {
             return false;
         }
         if (!log.hasDecided()) {
-            throw new CommandFailed(ended(module, "did not start", log));
+            throw ended(module, "did not start", log);
         }
         // It was only too quick to be seen, and the exit code must not depend on that.
-        answer.error(ended(module, "has stopped again", log));
+        call.warn(ended(module, "has stopped again", log).sentence());
         return true;
     }
 
@@ -147,12 +148,14 @@ final class StartDecision {
         StartLog log = logAfter(module, mark);
         String why = log.refusal();
         if (why != null) {
-            boolean noPrimary = why.contains("second refused: the peer is");
-            throw new CommandFailed(noPrimary ? why + "\n" + startOther(module) : why);
+            var refusal = new CommandFailed(Problem.Code.CONFLICT, why);
+            throw why.contains("second refused: the peer is")
+                    ? withStartOfPeer(refusal, module)
+                    : refusal;
         }
         if (!runs) {
             String what = "ended before %s was decided".formatted(command);
-            throw new CommandFailed(ended(module, what, log));
+            throw ended(module, what, log);
         }
     }
 
@@ -165,17 +168,21 @@ final class StartDecision {
      * Says why the module has ended. The last words of its process come first, because safeadmin
      * knows only the exit code.
      */
-    private String ended(String module, String what, StartLog log) {
+    private CommandFailed ended(String module, String what, StartLog log) {
         String lastWords = log.lastWords();
         return lastWords == null
-                ? new Endings(records).sentence(module, what)
-                : "the module %1$s %2$s: %3$s\nsafeadmin tries again until safekit stop -m %1$s"
-                        .formatted(module, what, lastWords);
+                ? new Endings(records).failure(module, what)
+                : new CommandFailed(Problem.Code.FAILED, "the module %s %s".formatted(module, what))
+                        .because(lastWords)
+                        .advise("\nsafeadmin tries again until %s", "safekit stop -m " + module);
     }
 
-    private String startOther(String module) {
-        return "Start %2$s first: there safekit start -m %1$s, then here safekit second -m %1$s"
-                .formatted(module, supervisor.settings().peer(module));
+    private CommandFailed withStartOfPeer(CommandFailed refusal, String module) {
+        String peer = supervisor.settings().peer(module).replace("%", "%%");
+        return refusal.advise(
+                "\nStart " + peer + " first: there %s, then here %s",
+                "safekit start -m " + module,
+                "safekit second -m " + module);
     }
 
     private static String waiting(

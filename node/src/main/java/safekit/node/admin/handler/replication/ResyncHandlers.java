@@ -1,61 +1,49 @@
-package safekit.node.admin.command;
+package safekit.node.admin.handler.replication;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import safekit.api.CommandFailed;
+import safekit.api.Problem;
+import safekit.api.catalog.ReplicationOperations;
+import safekit.api.replication.ResyncPolicy;
 import safekit.core.generation.PolicyMoments;
 import safekit.core.generation.SyncPolicy;
 import safekit.core.generation.Tuple;
-import safekit.core.local.LocalMessage.Request;
 import safekit.linux.file.LowerTree;
 import safekit.linux.mount.Fence;
 import safekit.node.admin.install.FreedDirectories;
 import safekit.node.admin.install.Modules;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.supervision.ExclusiveWork;
 import safekit.node.admin.supervision.Supervisor;
 import safekit.node.admin.warden.Records;
 import safekit.node.disk.DurableFile;
 import safekit.node.home.ModuleHome;
-import safekit.node.local.Answer;
 import safekit.node.store.TupleFile;
 
 /**
- * Commands about replicated data: who may change it while the module is stopped, and how it is
- * synchronized next (docs/generations.md, section 11). For a stopped module they change the {@link
- * TupleFile tuple} here. A running one changes its own.
+ * Controls the write protection of replicated data, and how the next resync copies
+ * (docs/generations.md, section 11). For a stopped module these handlers change the {@link
+ * TupleFile tuple}; a running module changes its own.
  */
-public final class RfsVerbs {
-    private final Modules modules;
-    private final Supervisor supervisor;
-    private final Records records;
-
-    public RfsVerbs(Modules modules, Supervisor supervisor, Records records) {
-        this.modules = modules;
-        this.supervisor = supervisor;
-        this.records = records;
+public record ResyncHandlers(Modules modules, Supervisor supervisor, Records records) {
+    public void register(Handlers handlers) {
+        handlers.addAction(ReplicationOperations.RFS_OPEN, this::open);
+        handlers.addAction(ReplicationOperations.RFS_CLOSE, this::close);
+        handlers.add(ReplicationOperations.RFSSYNC, this::show);
+        handlers.addAction(ReplicationOperations.RFSSYNC_FULL, this::full);
+        handlers.addAction(ReplicationOperations.RFSSYNC_EXTERNAL, call -> external(call, true));
+        handlers.addAction(ReplicationOperations.RFSSYNC_UNCHECKED, call -> external(call, false));
     }
 
-    public void register(Commands commands) {
-        commands.modify("rfs open", this::open);
-        commands.modify("rfs close", this::close);
-        commands.query("rfssync", this::show);
-        commands.modifyWithCode("rfssync full", this::full);
-        commands.modifyWithCode("rfssync external", (call, answer) -> external(call, answer, true));
-        commands.modifyWithCode("rfssync -d", (call, answer) -> external(call, answer, false));
-    }
+    // ---- write protection
 
-    // ---- the fence
-
-    /**
-     * Lets anybody change the data. The disk says so first, because afterwards the logs do not tell
-     * all changes.
-     */
-    private void open(Invocation call, Answer answer) throws IOException, CommandFailed {
+    /** The tuple is written first, because from then on the extent logs miss changes. */
+    private void open(Call call) throws IOException, CommandFailed {
         ModuleHome module = replicating(call);
         whileStopped(
                 module,
@@ -66,72 +54,65 @@ public final class RfsVerbs {
                 });
     }
 
-    private void close(Invocation call, Answer answer) throws IOException, CommandFailed {
+    private void close(Call call) throws IOException, CommandFailed {
         ModuleHome module = replicating(call);
         whileStopped(module, () -> Files.deleteIfExists(module.opened()));
         if (!known(module).guarded()) {
-            answer.line("The data was never paired: it stays writable");
+            call.step("The data was never paired: it stays writable");
         }
     }
 
     // ---- policies
 
-    private int show(Invocation call, Answer answer) throws IOException, CommandFailed {
+    private ResyncPolicy show(Call call) throws IOException, CommandFailed {
         ModuleHome module = replicating(call);
         if (!supervisor.runs(module.name())) {
-            resources(known(module).policy())
-                    .forEach((name, value) -> answer.line(name + "=" + value));
-            return 0;
+            SyncPolicy policy = known(module).policy();
+            return new ResyncPolicy(policy.mode(), policy.role(), policy.uidShown());
         }
-        for (String name : resources(SyncPolicy.DEFAULT).keySet()) {
-            var value = new StringBuilder();
-            int code = ask(module, output -> value.append(output.text()), "get", name);
-            if (code != 0) {
-                answer.error(value.toString().stripTrailing());
-                return code;
-            }
-            answer.line(name + "=" + value.toString().strip());
-        }
-        return 0;
+        return new ResyncPolicy(
+                resource(module, ResyncPolicy.MODE_RESOURCE, call),
+                resource(module, ResyncPolicy.ROLE_RESOURCE, call),
+                resource(module, ResyncPolicy.BACKUP_RESOURCE, call));
     }
 
-    private static Map<String, String> resources(SyncPolicy policy) {
-        return new TreeMap<>(
-                Map.of(
-                        "usersetting.rfssyncmode", policy.mode(),
-                        "usersetting.rfssyncrole", policy.role(),
-                        "usersetting.rfssyncuid", policy.uidShown()));
+    private String resource(ModuleHome module, String name, Call call)
+            throws IOException, CommandFailed {
+        return supervisor.questions().call(module.name(), "get", name).accepted(call).strip();
     }
 
-    private int full(Invocation call, Answer answer) throws IOException, CommandFailed {
+    private void full(Call call) throws IOException, CommandFailed {
         ModuleHome module = replicating(call);
         if (supervisor.runs(module.name())) {
-            return ask(module, answer::pass, "policy", SyncPolicy.Kind.FULL.name(), "", "1");
+            sendPolicy(module, SyncPolicy.Kind.FULL, "", true, call);
+        } else {
+            whileStopped(module, () -> policy(module, PolicyMoments::full, call.author()));
         }
-        whileStopped(module, () -> policy(module, PolicyMoments::full, call.author()));
-        return 0;
     }
 
-    private int external(Invocation call, Answer answer, boolean checked)
+    private void sendPolicy(
+            ModuleHome module, SyncPolicy.Kind kind, String uid, boolean checked, Call call)
             throws IOException, CommandFailed {
+        supervisor
+                .questions()
+                .call(module.name(), "policy", kind.name(), uid, checked ? "1" : "0")
+                .accepted(call);
+    }
+
+    private void external(Call call, boolean checked) throws IOException, CommandFailed {
         ModuleHome module = replicating(call);
-        String uid = call.required("uid");
+        String uid = call.get(ReplicationOperations.BACKUP_ID);
         if (!SyncPolicy.isUid(uid)) {
             throw new CommandFailed(
-                    "'%s' names no backup: expected 1 to %d letters, digits or signs without blank"
-                            .formatted(uid, SyncPolicy.UID_MAX));
+                            Problem.Code.INVALID_ARGUMENT, "'%s' names no backup".formatted(uid))
+                    .because(
+                            "expected 1 to %d letters, digits or signs without blank"
+                                    .formatted(SyncPolicy.UID_MAX));
         }
-        boolean prim =
-                switch (call.required("role")) {
-                    case "prim" -> true;
-                    case "second" -> false;
-                    default ->
-                            throw new CommandFailed(
-                                    "the role is prim or second, found: " + call.text("role"));
-                };
+        boolean prim = call.get(ReplicationOperations.BACKUP_ROLE).equals("prim");
         if (prim && supervisor.runs(module.name())) {
-            String kind = SyncPolicy.Kind.PRIM.name();
-            return ask(module, answer::pass, "policy", kind, uid, checked ? "1" : "0");
+            sendPolicy(module, SyncPolicy.Kind.PRIM, uid, checked, call);
+            return;
         }
         whileStopped(
                 module,
@@ -142,13 +123,13 @@ public final class RfsVerbs {
                         restored(module, uid, checked, call.author());
                     }
                 });
-        return 0;
     }
 
     private void backedUp(ModuleHome module, String uid, boolean checked, String author)
             throws IOException, CommandFailed {
         if (!known(module).consistent()) {
             throw new CommandFailed(
+                    Problem.Code.CONFLICT,
                     "the data is a mixture (stopped during reintegration): no backup can be made");
         }
         for (Path directory : directories(module)) {
@@ -180,10 +161,12 @@ public final class RfsVerbs {
         for (Path directory : directories(module)) {
             if (!again && Fence.raised(directory)) {
                 throw new CommandFailed(
-                        ("%s is protected since it was paired, so no backup can have been restored"
-                                        + " into it: first run safekit rfs open -m %s, then"
-                                        + " restore the backup")
-                                .formatted(directory, module.name()));
+                                Problem.Code.CONFLICT,
+                                directory
+                                        + " is protected since it was paired, so no backup can have been restored into it")
+                        .advise(
+                                "first run %s, then restore the backup",
+                                "safekit rfs open -m " + module.name());
             }
         }
         policy(module, t -> PolicyMoments.restored(t, uid, checked), author);
@@ -194,10 +177,12 @@ public final class RfsVerbs {
 
     // ---- a stopped module
 
-    private ModuleHome replicating(Invocation call) throws IOException, CommandFailed {
+    private ModuleHome replicating(Call call) throws IOException, CommandFailed {
         ModuleHome module = modules.requiredActive(call.module());
         if (directories(module).isEmpty()) {
-            throw new CommandFailed("the module " + module.name() + " replicates no directory");
+            throw new CommandFailed(
+                    Problem.Code.UNSUPPORTED,
+                    "the module " + module.name() + " replicates no directory");
         }
         return module;
     }
@@ -227,8 +212,9 @@ public final class RfsVerbs {
     private void policy(ModuleHome module, UnaryOperator<Tuple> moment, String author)
             throws IOException, CommandFailed {
         SyncPolicy policy = change(module, moment).policy();
-        resources(policy)
-                .forEach((name, value) -> records.setResource(module.name(), name, value, author));
+        records.setResource(module.name(), ResyncPolicy.MODE_RESOURCE, policy.mode(), author);
+        records.setResource(module.name(), ResyncPolicy.ROLE_RESOURCE, policy.role(), author);
+        records.setResource(module.name(), ResyncPolicy.BACKUP_RESOURCE, policy.uidShown(), author);
     }
 
     private static Tuple change(ModuleHome module, UnaryOperator<Tuple> moment)
@@ -249,19 +235,10 @@ public final class RfsVerbs {
     private static TupleFile tuple(ModuleHome module) throws IOException, CommandFailed {
         if (Files.notExists(module.tupleSlots())) {
             throw new CommandFailed(
-                    "the module %s knows nothing of its data: configure the cluster and the module"
-                            .formatted(module.name()));
+                            Problem.Code.CONFLICT,
+                            "the module %s knows nothing of its data".formatted(module.name()))
+                    .advise("configure the cluster and the module");
         }
         return TupleFile.open(module.tupleSlots(), Tuple.empty(0));
-    }
-
-    private int ask(
-            ModuleHome module,
-            java.util.function.Consumer<safekit.core.local.LocalMessage.Output> sink,
-            String... words)
-            throws IOException, CommandFailed {
-        return supervisor
-                .questions()
-                .askPatiently(module.name(), Request.of("safeadmin", words), sink);
     }
 }

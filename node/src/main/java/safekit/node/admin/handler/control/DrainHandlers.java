@@ -1,4 +1,4 @@
-package safekit.node.admin.command;
+package safekit.node.admin.handler.control;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -6,6 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.Done;
+import safekit.api.Operation;
+import safekit.api.Problem;
+import safekit.api.catalog.ControlOperations;
+import safekit.api.catalog.MaintenanceOperations;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.farm.MemberTable;
@@ -16,13 +22,14 @@ import safekit.core.status.Member;
 import safekit.core.status.ReportedProblem;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.maintenance.MaintenanceKeeper;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.supervision.ModuleStates;
 import safekit.node.admin.table.LocalModules;
 import safekit.node.cluster.ClusterMembers;
-import safekit.node.local.Answer;
 
 /** The commands {@code safekit node drain} and {@code resume} (docs/manual/maintenance.md). */
-public record DrainVerbs(
+public record DrainHandlers(
         Modules modules,
         ModuleStates states,
         MaintenanceKeeper keeper,
@@ -35,36 +42,48 @@ public record DrainVerbs(
 
     private static final Duration POLL = Duration.ofMillis(200);
 
-    public void register(Commands commands) {
-        commands.modify("node drain", (call, answer) -> drain(commands, call, answer));
-        commands.modify("node resume", (call, answer) -> resume(commands, call, answer));
+    public void register(Handlers handlers) {
+        handlers.addAction(MaintenanceOperations.NODE_DRAIN, call -> drain(handlers, call));
+        handlers.addAction(MaintenanceOperations.NODE_RESUME, call -> resume(handlers, call));
     }
 
-    private void drain(Commands commands, Invocation call, Answer answer)
-            throws IOException, CommandFailed {
+    private void drain(Handlers handlers, Call call) throws IOException, CommandFailed {
         DrainPlan plan = acceptedPlan();
         keeper.drain().set(call.author());
         keeper.drain().addStopped(plan.stop());
         boolean _ = keeper.reconcile();
         for (String name : plan.swap()) {
-            commands.run("swap", name, call, answer);
-            answer.line("%s: %s is primary now.".formatted(name, awaitSwitchover(name)));
+            invoke(handlers, ControlOperations.SWAP, name, call);
+            call.step("%s: %s is primary now.".formatted(name, awaitSwitchover(name)));
         }
         for (String name : plan.stop()) {
-            commands.run("stop", name, call, answer);
+            invoke(handlers, ControlOperations.STOP, name, call);
             int seconds = Math.toIntExact(MOVE_TIMEOUT.toSeconds());
-            if (!states.await(name, state -> state.state() == ModuleState.STOP, seconds, answer)) {
-                throw new CommandFailed(
-                        "%1$s has not stopped yet. The reason: safekit log -m %1$s"
-                                .formatted(name));
+            if (!states.await(name, state -> state.state() == ModuleState.STOP, seconds, call)) {
+                throw new CommandFailed(Problem.Code.TIMEOUT, name + " has not stopped yet")
+                        .advise("The reason: %s", "safekit log -m " + name);
             }
-            answer.line(name + ": stopped on this node.");
+            call.step(name + ": stopped on this node.");
         }
         for (String name : plan.stay()) {
-            answer.line(name + ": keeps running, because a light module cannot move.");
+            call.step(name + ": keeps running, because a light module cannot move.");
         }
         boolean _ = keeper.reconcile();
-        answer.line("This node is drained. When the work on it is done: safekit node resume");
+        call.step("This node is drained. When the work on it is done: safekit node resume");
+    }
+
+    /** A module's refusal does not always name the module, so this adds the command. */
+    private static void invoke(
+            Handlers handlers, Operation<Done> operation, String module, Call call)
+            throws IOException, CommandFailed {
+        try {
+            handlers.invoke(operation.arguments().with(Common.MODULE, module), call);
+        } catch (CommandFailed e) {
+            throw new CommandFailed(
+                            e.problem().code(),
+                            "safekit %s -m %s failed".formatted(operation.name(), module))
+                    .because(e.sentence());
+        }
     }
 
     private DrainPlan acceptedPlan() throws IOException, CommandFailed {
@@ -73,8 +92,10 @@ public record DrainVerbs(
         while (!plan.refusals().isEmpty()) {
             if (System.nanoTime() - deadline > 0) {
                 throw new CommandFailed(
-                        "this node cannot be drained. %s. For the next step: safekit status"
-                                .formatted(String.join("; ", plan.refusals())));
+                                Problem.Code.CONFLICT,
+                                "this node cannot be drained. "
+                                        + String.join("; ", plan.refusals()))
+                        .advise("For the next step: %s", "safekit status");
             }
             LockSupport.parkNanos(POLL.toNanos());
             plan = plan();
@@ -138,24 +159,24 @@ public record DrainVerbs(
             here = states.of(module);
         }
         throw new CommandFailed(
-                "the switchover of %1$s did not complete (%2$s here). The reason: safekit why -m %1$s"
-                        .formatted(module, here));
+                        Problem.Code.FAILED,
+                        "the switchover of %s did not complete (%s here)".formatted(module, here))
+                .advise("The reason: %s", "safekit why -m " + module);
     }
 
-    private void resume(Commands commands, Invocation call, Answer answer)
-            throws IOException, CommandFailed {
+    private void resume(Handlers handlers, Call call) throws IOException, CommandFailed {
         if (!keeper.drain().isSet()) {
-            answer.line("This node is not drained.");
+            call.step("This node is not drained.");
             return;
         }
         for (String name : keeper.drain().stopped()) {
             if (modules.isConfigured(name) && states.of(name).state() == ModuleState.STOP) {
-                commands.run("start", name, call, answer);
-                answer.line(name + ": started on this node.");
+                invoke(handlers, ControlOperations.START, name, call);
+                call.step(name + ": started on this node.");
             }
         }
         keeper.drain().clear();
         boolean _ = keeper.reconcile();
-        answer.line("This node is back in service. To move a mirror here: safekit swap -m AM");
+        call.step("This node is back in service. To move a mirror here: safekit swap -m AM");
     }
 }

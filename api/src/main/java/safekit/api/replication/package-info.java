@@ -1,0 +1,2 @@
+/** The results of the operations on replicated data. */
+package safekit.api.replication;

@@ -1,0 +1,41 @@
+package safekit.node.admin.handler.control;
+
+import java.io.IOException;
+import safekit.api.CommandFailed;
+import safekit.api.Problem;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.service.Mode;
+import safekit.core.mirror.Command;
+import safekit.core.mirror.Order;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.supervision.Supervisor;
+import safekit.node.order.OrderWords;
+
+/** Sends commands such as stop and swap to the process of a module. */
+record ModuleCommands(Modules modules, Supervisor supervisor) {
+    /** The command of a call, with its author for the module's log. */
+    static Order order(Command command, boolean fullsync, Call call) {
+        return new Order(command, fullsync, "called by " + call.author(), call.isAutomatic(), "");
+    }
+
+    /** Returns when the module has accepted the command; fails with its reason if it refuses. */
+    void send(Order order, Call call) throws IOException, CommandFailed {
+        String module = modules.requiredActive(call.module()).name();
+        supervisor
+                .questions()
+                .call(module, OrderWords.request(order))
+                .accepted(call)
+                .lines()
+                .forEach(call::step);
+    }
+
+    /** A running module would refuse such a command itself, but this one may be stopped. */
+    void requireMirror(String module, String command) throws IOException, CommandFailed {
+        ModuleConfig config = modules.active(module);
+        if (config != null && config.mode() != Mode.MIRROR) {
+            throw new CommandFailed(
+                    Problem.Code.UNSUPPORTED, command + " is for mirror modules only");
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package safekit.node.admin.handler.control;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
+import safekit.api.Problem;
+import safekit.api.catalog.ControlOperations;
+import safekit.api.control.ReachedState;
+import safekit.core.base.DisplayState;
+import safekit.core.base.ModuleState;
+import safekit.core.base.Substate;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.service.Mode;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.supervision.BootStarts;
+import safekit.node.admin.supervision.Endings;
+import safekit.node.admin.supervision.ModuleStates;
+import safekit.node.admin.supervision.StartMark;
+import safekit.node.admin.supervision.Supervisor;
+import safekit.node.home.ModuleHome;
+
+/** Waits for a state of a module. A wait fails when the state cannot be reached any more. */
+public record WaitHandlers(
+        Modules modules,
+        Supervisor supervisor,
+        BootStarts boots,
+        ModuleStates states,
+        Endings endings) {
+    private static final Duration POLL = Duration.ofMillis(200);
+
+    /** How much longer than the heartbeat timeout a starting module may be blocked in WAIT. */
+    private static final Duration BLOCKED_MARGIN = Duration.ofSeconds(5);
+
+    private static final DisplayState BLOCKED =
+            new DisplayState(ModuleState.WAIT, Substate.NotReady);
+
+    public void register(Handlers handlers) {
+        handlers.add(ControlOperations.WAITSTART, this::waitStart);
+        handlers.add(
+                ControlOperations.WAITSTOP,
+                call -> await(call, now -> now.state() == ModuleState.STOP));
+        handlers.add(ControlOperations.WAITSTATE, this::waitState);
+    }
+
+    private interface Goal {
+        /** Fails if further waiting is pointless. */
+        boolean isReached(DisplayState now) throws CommandFailed;
+    }
+
+    private ReachedState waitStart(Call call) throws IOException, CommandFailed {
+        String name = modules.requiredActive(call.module()).name();
+        long limit = supervisor.settings().timeout(name).plus(BLOCKED_MARGIN).toNanos();
+        long[] lastUnblocked = {System.nanoTime()};
+        return await(
+                call,
+                now -> {
+                    if (now.state() == ModuleState.STOP && !isActive(name)) {
+                        throw endings.failure(name, "does not run");
+                    }
+                    if (!now.equals(BLOCKED)) {
+                        lastUnblocked[0] = System.nanoTime();
+                    } else if (System.nanoTime() - lastUnblocked[0] > limit) {
+                        throw new CommandFailed(
+                                        Problem.Code.TIMEOUT, "the module %s waits".formatted(name))
+                                .advise("%s tells for what", "safekit why -m " + name);
+                    }
+                    return now.isReady();
+                });
+    }
+
+    private ReachedState waitState(Call call) throws IOException, CommandFailed {
+        ModuleHome module = modules.requiredActive(call.module());
+        String name = module.name();
+        ModuleState wanted = ModuleState.valueOf(call.get(ControlOperations.STATE));
+        requirePossible(wanted, modules.active(name));
+        var target =
+                new DisplayState(
+                        wanted, wanted == ModuleState.STOP ? Substate.NotReady : Substate.Ready);
+        // A module that has not been started may still be. One that ran and stopped will not
+        // return.
+        boolean[] hasRun = {StartMark.of(module).isSet()};
+        return await(
+                call,
+                now -> {
+                    boolean active = isActive(name);
+                    if (!active && hasRun[0] && wanted != ModuleState.STOP) {
+                        throw endings.failure(name, "does not run any more");
+                    }
+                    hasRun[0] |= active;
+                    return now.equals(target);
+                });
+    }
+
+    private static void requirePossible(ModuleState state, @Nullable ModuleConfig config)
+            throws CommandFailed {
+        Mode mode = config == null ? Mode.MIRROR : config.mode();
+        boolean mirror = mode == Mode.MIRROR;
+        if (state != ModuleState.STOP && mirror == (state == ModuleState.UP)) {
+            throw new CommandFailed(
+                    Problem.Code.INVALID_ARGUMENT,
+                    "'%s' is no state of a %s module, expected: %s"
+                            .formatted(
+                                    state,
+                                    mode.word(),
+                                    mirror ? "STOP, ALONE, PRIM or SECOND" : "STOP or UP"));
+        }
+    }
+
+    /** Whether a process of the module runs, or will start by itself. */
+    private boolean isActive(String module) {
+        return supervisor.running().contains(module) || boots.awaits(module);
+    }
+
+    private ReachedState await(Call call, Goal goal) throws IOException, CommandFailed {
+        String name = modules.requiredActive(call.module()).name();
+        int seconds = call.get(ControlOperations.TIMEOUT);
+        long begun = System.nanoTime();
+        while (!call.isAbandoned()) {
+            DisplayState now = states.of(name);
+            if (goal.isReached(now)) {
+                return new ReachedState(name, now.state(), now.substate());
+            }
+            if (seconds > 0 && System.nanoTime() - begun > TimeUnit.SECONDS.toNanos(seconds)) {
+                throw new CommandFailed(
+                        Problem.Code.TIMEOUT,
+                        "the module %s is still %s after %d s".formatted(name, now, seconds));
+            }
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+        throw new CommandFailed(Problem.Code.CANCELLED, "the wait was cancelled");
+    }
+}

@@ -1,0 +1,61 @@
+package safekit.node.admin.handler.replication;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import safekit.api.CommandFailed;
+import safekit.api.Problem;
+import safekit.api.catalog.ReplicationOperations;
+import safekit.api.replication.ResyncEstimate;
+import safekit.api.replication.VerificationReport;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.supervision.ModuleCalls;
+
+/**
+ * Asks a module how the data of its two nodes differs. The answer takes time and comes in pages.
+ */
+public record ComparisonHandlers(Modules modules, ModuleCalls calls) {
+    private static final Duration POLL = Duration.ofMillis(200);
+    private static final String ERROR = "Error: ";
+
+    public void register(Handlers handlers) {
+        handlers.add(
+                ReplicationOperations.RFSVERIFY,
+                call -> VerificationReport.parse(ask("RFSVERIFY", call)));
+        handlers.add(ReplicationOperations.RFSDIFF, this::estimate);
+    }
+
+    private ResyncEstimate estimate(Call call) throws IOException, CommandFailed {
+        List<String> lines = ask("RFSDIFF", call);
+        if (!lines.isEmpty() && lines.getLast().startsWith(ERROR)) {
+            throw new CommandFailed(Problem.Code.FAILED, lines.getLast().substring(ERROR.length()));
+        }
+        return ResyncEstimate.parse(lines);
+    }
+
+    /** Returns the lines of all pages. Each page begins with {@code more}, except for the last. */
+    private List<String> ask(String question, Call call) throws IOException, CommandFailed {
+        String module = modules.requiredActive(call.module()).name();
+        calls.call(module, "data", question).accepted(call);
+        var lines = new ArrayList<String>();
+        while (!call.isAbandoned()) {
+            List<String> page =
+                    calls.call(module, "data-page", question, Integer.toString(lines.size()))
+                            .accepted(call)
+                            .lines()
+                            .toList();
+            lines.addAll(page.subList(1, page.size()));
+            if (!page.getFirst().equals("more")) {
+                return lines;
+            }
+            if (page.size() == 1) {
+                LockSupport.parkNanos(POLL.toNanos());
+            }
+        }
+        throw new CommandFailed(Problem.Code.CANCELLED, "the wait was cancelled");
+    }
+}
