@@ -12,6 +12,7 @@ module safekit.api {
     exports safekit.api;
     exports safekit.api.catalog;
     exports safekit.api.control;
+    exports safekit.api.config;
     exports safekit.api.job;
     exports safekit.api.replication;
 }

@@ -20,6 +20,7 @@ public final class Catalog {
         add(UpgradeOperations.SUBJECT);
         add(InitOperations.SUBJECT);
         add(ModuleOperations.SUBJECT);
+        add(DeliveryOperations.SUBJECT);
         add(ClusterOperations.SUBJECT);
         add(ReplicationOperations.SUBJECT);
         add(QuarantineOperations.SUBJECT);

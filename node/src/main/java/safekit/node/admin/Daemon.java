@@ -27,10 +27,8 @@ import safekit.core.mirror.Order;
 import safekit.node.admin.command.AddressVerbs;
 import safekit.node.admin.command.ClusterVerbs;
 import safekit.node.admin.command.Commands;
-import safekit.node.admin.command.DeliveryVerbs;
 import safekit.node.admin.command.FarmVerbs;
 import safekit.node.admin.command.InitVerbs;
-import safekit.node.admin.command.InstallVerbs;
 import safekit.node.admin.command.ProcessVerbs;
 import safekit.node.admin.command.QuarantineVerbs;
 import safekit.node.admin.command.StateVerbs;
@@ -38,6 +36,7 @@ import safekit.node.admin.command.StatusVerb;
 import safekit.node.admin.command.UpgradeVerbs;
 import safekit.node.admin.command.WhatIfVerb;
 import safekit.node.admin.command.WhyVerb;
+import safekit.node.admin.configure.Services;
 import safekit.node.admin.handler.JobHandlers;
 import safekit.node.admin.handler.control.DrainHandlers;
 import safekit.node.admin.handler.control.LoopHandlers;
@@ -54,7 +53,6 @@ import safekit.node.admin.install.ConfigSignature;
 import safekit.node.admin.install.Configuration;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.job.Jobs;
-import safekit.node.admin.link.MissedConfigurations;
 import safekit.node.admin.link.NodeOrders;
 import safekit.node.admin.link.NodeQuery;
 import safekit.node.admin.maintenance.MaintenanceKeeper;
@@ -108,8 +106,7 @@ final class Daemon implements AutoCloseable {
     /** Whether the module processes that an earlier safeadmin left are known. */
     private volatile boolean adopted;
 
-    private final InstallVerbs installVerbs;
-
+    private final ConfigParts configParts;
     private final Commands commands;
     private final Handlers handlers = new Handlers();
     private final Jobs jobs = new Jobs(_ -> {});
@@ -119,8 +116,7 @@ final class Daemon implements AutoCloseable {
     private final Answer.Handler here;
 
     private final NodeOrders orders;
-    private final DeliveryVerbs deliveries;
-    private final MissedConfigurations missed;
+
     private final ModuleSight sight;
     private final ModuleConditions conditions;
     private final ProblemBoard problems = new ProblemBoard();
@@ -160,22 +156,6 @@ final class Daemon implements AutoCloseable {
         @Override
         public Set<String> behind(String cluster) {
             return sight.behind(cluster);
-        }
-    }
-
-    /** What deliveries of configurations need to know of the other nodes. */
-    private record Heard(ClusterMembers members) implements DeliveryVerbs.Elsewhere {
-        @Override
-        public boolean isOff(String node) {
-            return members.isOff(node);
-        }
-
-        @Override
-        public long edition(String module) {
-            return members.others().stream()
-                    .mapToLong(table -> table.editions().getOrDefault(module, 0L))
-                    .max()
-                    .orElse(0);
         }
     }
 
@@ -223,30 +203,21 @@ final class Daemon implements AutoCloseable {
         Stops stops = new Stops(supervisor, states);
         var nodes = new KnownNodes(home, cluster, members, this::own);
         this.sight = new PublicSight(cluster, modules, states);
-        this.installVerbs =
-                new InstallVerbs(
+        var services =
+                new Services(
                         home,
                         modules,
                         cluster,
                         supervisor,
                         stops,
                         pairs,
+                        nodes,
                         this::idsElsewhere,
-                        this::publish,
-                        nodes);
-        this.deliveries =
-                new DeliveryVerbs(
-                        home,
-                        modules,
-                        cluster,
-                        supervisor,
-                        installVerbs,
-                        this::publish,
-                        new Heard(members));
-        this.missed = new MissedConfigurations(home, cluster, members, deliveries, here);
+                        this::publish);
+        this.configParts = new ConfigParts(services, members, handlers, here);
         this.bootStarts = new BootStarts(modules, supervisor, later, this::beforeStart);
 
-        this.orders = new NodeOrders(home, here, deliveries::pack, cluster, members::isOff);
+        this.orders = new NodeOrders(home, here, configParts::export, cluster, members::isOff);
         this.volumes = new VolumeWatch(home, modules, supervisor, bootStarts, parts.standIn());
         var probe =
                 new ModuleProbe(supervisor.questions(), conditions, supervisor.settings().sight());
@@ -280,8 +251,6 @@ final class Daemon implements AutoCloseable {
     private void register(Records records, KnownNodes nodes) {
         problems.addSource("the command log", records::problems);
         new JobHandlers(jobs).register(handlers);
-        installVerbs.register(commands);
-        deliveries.register(commands);
         new ProcessVerbs(home).register(commands);
         new FarmVerbs(modules, supervisor).register(commands);
         new AddressVerbs(modules, supervisor).register(commands);
@@ -308,8 +277,7 @@ final class Daemon implements AutoCloseable {
         Reserve.of(home).beforeStart();
         Files.createDirectories(home.cluster());
         FileModes.restrict(home, modules);
-        installVerbs.recover();
-        deliveries.recover();
+        configParts.recover();
         boolean _ = maintenance.reconcile();
         loadCluster(true);
         boolean boot = bootMark.isNewBoot();
@@ -404,13 +372,13 @@ final class Daemon implements AutoCloseable {
 
     private void heardOfNodes() {
         pairs.heard();
-        missed.heard();
+        configParts.missed().heard();
         maintenance.wake();
     }
 
     /** Catches up with what the other nodes were given while this one was off. */
     private void beforeStart(String module) {
-        missed.beforeStart(module);
+        configParts.missed().beforeStart(module);
         boolean _ = maintenance.reconcile();
     }
 
@@ -483,7 +451,7 @@ final class Daemon implements AutoCloseable {
         return new MemberTable(confinfo, table)
                 .installed(modules.installed())
                 .peers(pairs.peers())
-                .editions(deliveries.editions().numbers());
+                .editions(configParts.versions().numbers());
     }
 
     @Override

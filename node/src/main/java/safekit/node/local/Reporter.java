@@ -1,6 +1,8 @@
 package safekit.node.local;
 
+import org.jspecify.annotations.Nullable;
 import safekit.api.Progress;
+import safekit.api.job.JobSummary;
 
 /** What an operation can report while it runs, apart from its result. Thread-safe. */
 public interface Reporter {
@@ -27,4 +29,9 @@ public interface Reporter {
      * effect at a time when nobody expects it.
      */
     boolean isAbandoned();
+
+    /** The job that receives the reports; null if the operation is no job. */
+    default @Nullable JobSummary job() {
+        return null;
+    }
 }

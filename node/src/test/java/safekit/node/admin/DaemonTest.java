@@ -180,7 +180,7 @@ class DaemonTest {
     }
 
     @Test
-    void a_script_whose_caller_goes_away_is_ended_and_the_next_command_has_its_turn()
+    void a_waiting_command_names_the_job_whose_script_hangs_and_how_to_cancel_it()
             throws IOException {
         node.configureMirror("3000");
         Path script = mirror.current().resolve("bin/config");
@@ -191,10 +191,16 @@ class DaemonTest {
             try (var caller = LocalConnection.to(node.home.controlSocket())) {
                 caller.send(Request.of("", "config", "module=mirror"));
                 leader = Long.parseLong(output(caller).trim());
-                next.send(Request.of("", "module genkey", "module=mirror"));
-                assertThat(output(next))
-                        .isEqualTo("another command works on the modules: waiting for its end\n");
             }
+            next.send(Request.of("", "module genkey", "module=mirror"));
+            String notice = output(next).strip();
+            String job = notice.substring(notice.lastIndexOf(' ') + 1);
+            assertThat(notice)
+                    .isEqualTo(
+                            "waiting for the job %1$s (config of mirror, by root); to end it: safekit job cancel %1$s"
+                                    .formatted(job));
+            assertThat(ProcessHandle.of(leader)).isPresent();
+            TestNode.ok(node.run("job cancel", "id=" + job));
             assertThat(next.receive()).isEqualTo(new Exit(0));
         }
         TestNode.await("end", () -> ProcessHandle.of(leader).isEmpty());

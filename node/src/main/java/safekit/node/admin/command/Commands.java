@@ -20,7 +20,7 @@ import safekit.node.local.CommandGuard;
  */
 public final class Commands implements Answer.Handler {
     /** The commands that coordinate several nodes. They reach this class only as their steps. */
-    private static final Set<String> COORDINATING = Set.of("-E", "-G", "cluster join", "init");
+    private static final Set<String> COORDINATING = Set.of("-G", "cluster join", "init");
 
     private final Map<String, Verb> verbs = new TreeMap<>();
     private final Set<String> modifying = new TreeSet<>();

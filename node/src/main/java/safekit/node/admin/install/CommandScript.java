@@ -23,7 +23,7 @@ import safekit.node.script.Scripts;
 /**
  * Runs a script that belongs to a command: config, postconfig, confcheck, deconfig, state or level.
  * Its output goes to the caller. A missing script is skipped. The script and its process group are
- * killed when the caller goes away, and after ten minutes.
+ * killed when the operation is cancelled, and after ten minutes.
  */
 public final class CommandScript {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);

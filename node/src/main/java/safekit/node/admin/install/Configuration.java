@@ -3,11 +3,12 @@ package safekit.node.admin.install;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.api.Problem;
+import safekit.api.config.ConfigInfo;
 import safekit.core.config.Finding;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleReader;
@@ -125,20 +126,16 @@ public final class Configuration {
         return config;
     }
 
-    /**
-     * The lines {@code active <sha256> <date>} and {@code current <sha256> <date>}, with dates in
-     * seconds since 1970.
-     */
-    public List<String> confinfo(String name) throws IOException, CommandFailed {
+    /** The signatures of the active and the edited configuration. */
+    public ConfigInfo confinfo(String name) throws IOException, CommandFailed {
         ModuleHome module = modules.required(name);
-        List<String> lines = new ArrayList<>();
+        ConfigInfo.Version active = null;
         if (modules.isConfigured(name)) {
-            ConfigSignature active = ConfigSignature.of(module.active());
-            lines.add("active %s %d".formatted(active.hex(), configuredAt(module)));
+            String signature = ConfigSignature.of(module.active()).hex();
+            active = new ConfigInfo.Version(signature, configuredAt(module));
         }
         ConfigSignature current = ConfigSignature.of(module.current());
-        lines.add("current %s %d".formatted(current.hex(), current.date()));
-        return lines;
+        return new ConfigInfo(active, new ConfigInfo.Version(current.hex(), current.date()));
     }
 
     /** When the module was last configured, in seconds since 1970. */
@@ -186,7 +183,9 @@ public final class Configuration {
         }
         ModuleConfig config = candidate.usable();
         if (config == null) {
-            throw new CommandFailed("the configuration of " + module.name() + " is not valid");
+            throw new CommandFailed(
+                    Problem.Code.INVALID_CONFIGURATION,
+                    "the configuration of " + module.name() + " is not valid");
         }
         return config;
     }
@@ -216,7 +215,8 @@ public final class Configuration {
             throws IOException, CommandFailed {
         int code = CommandScript.run(module, directory, name, config, List.of(), reporter);
         if (code != 0) {
-            throw new CommandFailed("the script %s ended with %d".formatted(name, code));
+            throw new CommandFailed(
+                    Problem.Code.FAILED, "the script %s ended with %d".formatted(name, code));
         }
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.api.Problem;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.service.Mode;
 import safekit.node.disk.DurableFile;
@@ -24,6 +25,9 @@ import safekit.node.home.ModuleHome;
 public final class Delivery {
     /** The largest package in bytes. */
     public static final int LARGEST = 64 << 20;
+
+    /** How many bytes of a package one message carries. */
+    public static final int PIECE = 512 << 10;
 
     private static final String KEY = "conf/modulekey.dat";
     private static final String FORMER = ".former";
@@ -57,8 +61,10 @@ public final class Delivery {
                 ModuleArchive.pack(module.current(), file);
                 if (Files.size(file) > LARGEST) {
                     throw new CommandFailed(
-                            "%s is larger than %d MiB when packed: keep data and programs elsewhere"
-                                    .formatted(module.current(), LARGEST >> 20));
+                                    Problem.Code.TOO_LARGE,
+                                    "%s is larger than %d MiB when packed"
+                                            .formatted(module.current(), LARGEST >> 20))
+                            .advise("keep data and programs elsewhere");
                 }
                 Path key = module.current().resolve(KEY);
                 var content =
@@ -186,7 +192,8 @@ public final class Delivery {
     }
 
     /** Settles what was not finished when safeadmin died, and has no number to ask others for. */
-    public static void settleAll(Home home, Modules modules, Editions editions) throws IOException {
+    public static void settleAll(Home home, Modules modules, ConfigVersions versions)
+            throws IOException {
         Path directory = home.safe().resolve("modules");
         if (!Files.isDirectory(directory)) {
             return;
@@ -196,9 +203,9 @@ public final class Delivery {
                 String name = file.getFileName().toString();
                 if (name.startsWith(".") && name.endsWith(FORMER)) {
                     String module = name.substring(1, name.length() - FORMER.length());
-                    if (!editions.isDoubtful(module)) {
+                    if (!versions.isDoubtful(module)) {
                         new Delivery(modules, home.module(module)).settle();
-                        editions.drop(module);
+                        versions.drop(module);
                     }
                 }
             }
@@ -231,8 +238,9 @@ public final class Delivery {
             ModuleArchive.unpack(archive, draft);
             if (!edited.equals(active()) && !edited.equals(signature(draft))) {
                 throw new CommandFailed(
-                        "%s was edited here and not applied: apply it from here, or copy %s over it"
-                                .formatted(module.current(), module.active()));
+                                Problem.Code.CONFLICT,
+                                module.current() + " was edited here and not applied")
+                        .advise("apply it from here, or copy " + module.active() + " over it");
             }
         } finally {
             FileTree.delete(draft);

@@ -17,11 +17,13 @@ import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.api.Problem;
+import safekit.api.config.ConfigDiff;
+import safekit.api.config.ConfigHistory;
 import safekit.node.disk.DurableFile;
 import safekit.node.disk.FileTree;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
-import safekit.node.local.Reporter;
 
 /**
  * Keeps the last twenty configurations of each module that were applied, with their authors, as
@@ -44,7 +46,8 @@ public final class History {
     public void keep(ModuleHome module, String author) throws IOException {
         LocalDateTime date = LocalDateTime.now(ZoneId.systemDefault());
         Path file = file(module, date);
-        while (Files.exists(file)) { // Two in one second are two.
+        // File names have a resolution of one second, so take the next free one.
+        while (Files.exists(file)) {
             date = date.plusSeconds(1);
             file = file(module, date);
         }
@@ -77,30 +80,32 @@ public final class History {
         return name.substring(module.name().length() + 1, name.length() - ".safe".length());
     }
 
-    /** A line with date and author for each configuration, the newest first. */
-    public List<String> lines(ModuleHome module) throws IOException {
-        var lines = new ArrayList<String>();
+    /** The date and author of each saved configuration, newest first. */
+    public ConfigHistory list(ModuleHome module) throws IOException {
+        var entries = new ArrayList<ConfigHistory.Entry>();
         for (Path file : files(module)) {
             try (var zip = new ZipFile(file.toFile())) {
                 String author = Objects.requireNonNullElse(zip.getComment(), "-");
-                lines.add(date(module, file) + " " + author);
+                entries.add(new ConfigHistory.Entry(date(module, file), author));
             }
         }
-        return lines;
+        return new ConfigHistory(entries);
     }
 
     private Path file(ModuleHome module, String date) throws IOException, CommandFailed {
         List<Path> all = files(module);
-        return all.stream()
-                .filter(file -> date(module, file).equals(date.strip()))
-                .findFirst()
-                .orElseThrow(
-                        () ->
-                                new CommandFailed(
-                                        all.isEmpty()
-                                                ? "%s was never applied".formatted(module.name())
-                                                : "there is no configuration of %s from '%s': safekit confhistory -m %1$s shows those that there are"
-                                                        .formatted(module.name(), date)));
+        if (all.isEmpty()) {
+            throw new CommandFailed(Problem.Code.NOT_FOUND, module.name() + " was never applied");
+        }
+        for (Path file : all) {
+            if (date(module, file).equals(date.strip())) {
+                return file;
+            }
+        }
+        throw new CommandFailed(
+                        Problem.Code.NOT_FOUND,
+                        "there is no configuration of %s from '%s'".formatted(module.name(), date))
+                .advise("%s shows those that there are", "safekit confhistory -m " + module.name());
     }
 
     /**
@@ -133,12 +138,11 @@ public final class History {
     }
 
     /**
-     * Shows what has changed up to the files that are edited.
+     * Compares an earlier configuration with the edited files.
      *
      * @param date of the earlier configuration; null for the active one
-     * @return whether anything has changed
      */
-    public boolean difference(ModuleHome module, @Nullable String date, Reporter reporter)
+    public ConfigDiff difference(ModuleHome module, @Nullable String date)
             throws IOException, CommandFailed {
         Path work = Files.createTempDirectory(module.home().var(), "diff");
         try {
@@ -156,12 +160,12 @@ public final class History {
                             .start();
             diff.getOutputStream().close();
             String text = new String(diff.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            reporter.scriptOutput(text.getBytes(StandardCharsets.UTF_8));
             int code = diff.waitFor();
             if (code > 1) {
-                throw new CommandFailed("diff ended with " + code);
+                throw new CommandFailed(Problem.Code.FAILED, "diff ended with " + code)
+                        .because(text.strip());
             }
-            return code == 1;
+            return new ConfigDiff(code == 1, text);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.api.Problem;
 import safekit.core.config.Parsed;
 import safekit.core.config.xml.XmlBytes;
 import safekit.node.disk.DurableFile;
@@ -22,7 +23,7 @@ import safekit.replication.quarantine.Quarantines;
 
 /** Does {@code safekit module install} and {@code module uninstall}. */
 public final class Installation {
-    private static final int LARGEST_ID = 10_000;
+    public static final int LARGEST_ID = 10_000;
     private static final String KEY = "conf/modulekey.dat";
     private static final Path BACKUPS = Path.of("backup");
 
@@ -60,7 +61,9 @@ public final class Installation {
         boolean installed = modules.installed().containsKey(name);
         if (installed && !again) {
             throw new CommandFailed(
-                    "the module %s is already installed: -r installs it again".formatted(name));
+                            Problem.Code.CONFLICT,
+                            "the module %s is already installed".formatted(name))
+                    .advise("-r installs it again");
         }
         List<Path> found = find(file == null ? name + ".safe" : file);
         Path archive = found.getFirst();
@@ -96,7 +99,8 @@ public final class Installation {
                 XmlBytes.decode(
                         archive + ": conf/userconfig.xml", ModuleArchive.userconfig(archive));
         if (!text.isUsable()) {
-            throw new CommandFailed(text.findings().getFirst().text());
+            throw new CommandFailed(
+                    Problem.Code.INVALID_CONFIGURATION, text.findings().getFirst().text());
         }
         return text.usable();
     }
@@ -169,12 +173,14 @@ public final class Installation {
             throws IOException, CommandFailed {
         if (id < 1 || id > LARGEST_ID) {
             throw new CommandFailed(
+                    Problem.Code.INVALID_ARGUMENT,
                     "the module id %d is not between 1 and %d".formatted(id, LARGEST_ID));
         }
         for (Map<String, Integer> ids : List.of(modules.installed(), taken)) {
             for (Map.Entry<String, Integer> other : ids.entrySet()) {
                 if (other.getValue() == id && !other.getKey().equals(name)) {
                     throw new CommandFailed(
+                            Problem.Code.CONFLICT,
                             "the module id %d belongs to the module %s"
                                     .formatted(id, other.getKey()));
                 }
@@ -187,7 +193,7 @@ public final class Installation {
         Path path = Path.of(file);
         if (path.isAbsolute()) {
             if (!Files.isRegularFile(path)) {
-                throw new CommandFailed("there is no file " + path);
+                throw new CommandFailed(Problem.Code.NOT_FOUND, "there is no file " + path);
             }
             return List.of(path);
         }
@@ -211,6 +217,8 @@ public final class Installation {
             }
         }
         throw new CommandFailed(
-                "there is no file %s below %s: give an absolute path".formatted(file, root));
+                        Problem.Code.NOT_FOUND,
+                        "there is no file %s below %s".formatted(file, root))
+                .advise("give an absolute path");
     }
 }

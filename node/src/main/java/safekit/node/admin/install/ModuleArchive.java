@@ -25,6 +25,7 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import safekit.api.CommandFailed;
+import safekit.api.Problem;
 import safekit.linux.file.PathBytes;
 import safekit.node.admin.install.ArchiveEntries.Access;
 import safekit.node.disk.DurableFile;
@@ -72,7 +73,9 @@ final class ModuleArchive {
             }
         }
         if (!Files.isRegularFile(directory.resolve(USERCONFIG))) {
-            throw new CommandFailed(archive + " holds no " + USERCONFIG + inFolder(directory));
+            throw new CommandFailed(
+                    Problem.Code.INVALID_CONFIGURATION,
+                    archive + " holds no " + USERCONFIG + inFolder(directory));
         }
         return applyAccess(directory, recorded);
     }
@@ -88,7 +91,8 @@ final class ModuleArchive {
                 }
             }
         }
-        throw new CommandFailed(archive + " holds no " + USERCONFIG);
+        throw new CommandFailed(
+                Problem.Code.INVALID_CONFIGURATION, archive + " holds no " + USERCONFIG);
     }
 
     private static ZipFile open(Path archive) throws IOException, CommandFailed {
@@ -96,9 +100,11 @@ final class ModuleArchive {
             return new ZipFile(archive.toFile(), ArchiveEntries.OEM);
         } catch (ZipException e) {
             throw new CommandFailed(
-                    ("%s is not a zip file that SafeKit can read: %s. If unzip can read it, pack"
-                                    + " its files again with zip -r, without a password")
-                            .formatted(archive, e.getMessage()));
+                            Problem.Code.INVALID_CONFIGURATION,
+                            archive + " is not a zip file that SafeKit can read")
+                    .because(String.valueOf(e.getMessage()))
+                    .advise(
+                            "If unzip can read it, pack its files again with zip -r, without a password");
         }
     }
 
@@ -107,11 +113,15 @@ final class ModuleArchive {
         byte[] bytes = ArchiveEntries.name(entry);
         String text = new String(bytes, UTF_8);
         if (text.indexOf(0) >= 0) {
-            throw new CommandFailed(archive + " holds a file with a NUL character in its name");
+            throw new CommandFailed(
+                    Problem.Code.INVALID_CONFIGURATION,
+                    archive + " holds a file with a NUL character in its name");
         }
         Path name = PathBytes.toPath(bytes).normalize();
         if (name.isAbsolute() || name.startsWith("..")) {
-            throw new CommandFailed(archive + " holds a file outside of the module: " + text);
+            throw new CommandFailed(
+                    Problem.Code.INVALID_CONFIGURATION,
+                    archive + " holds a file outside of the module: " + text);
         }
         return name;
     }
@@ -126,8 +136,9 @@ final class ModuleArchive {
                 size += read;
                 if (size > limit) {
                     throw new CommandFailed(
-                            "%s is too large when unpacked: the limits are 1 GiB in all, and 16 MiB for userconfig.xml"
-                                    .formatted(zip.getName()));
+                                    Problem.Code.TOO_LARGE,
+                                    zip.getName() + " is too large when unpacked")
+                            .because("the limits are 1 GiB in all, and 16 MiB for userconfig.xml");
                 }
                 out.write(piece, 0, read);
             }
@@ -136,7 +147,8 @@ final class ModuleArchive {
             }
         } catch (ZipException | EOFException e) {
             throw new CommandFailed(
-                    "%s is damaged: %s: %s".formatted(zip.getName(), entry, e.getMessage()));
+                            Problem.Code.INVALID_CONFIGURATION, zip.getName() + " is damaged")
+                    .because(entry + ": " + e.getMessage());
         }
         return size;
     }

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.api.Problem;
 import safekit.core.config.Spelling;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleReader;
@@ -75,21 +76,21 @@ public final class Modules {
     public ModuleHome required(String name) throws IOException, CommandFailed {
         ModuleHome module = home.module(valid(name));
         if (!Files.isDirectory(module.current()) || !Files.exists(idFile(module))) {
-            throw new CommandFailed(
-                    "the module %1$s is not installed%2$s".formatted(name, hint(name)));
+            throw notInstalled(name);
         }
         return module;
     }
 
-    private String hint(String name) throws IOException {
+    private CommandFailed notInstalled(String name) throws IOException {
+        String message = "the module %s is not installed".formatted(name);
         Collection<String> known = installed().keySet();
-        String near = Spelling.hint(name, known);
-        if (!near.isEmpty()) {
-            return "; " + near;
+        if (known.isEmpty()) {
+            return new CommandFailed(Problem.Code.NOT_FOUND, message)
+                    .advise("run %s", "safekit module install -m " + name);
         }
-        return known.isEmpty()
-                ? ": run safekit module install -m " + name
-                : "; installed: " + String.join(", ", known);
+        String near = Spelling.hint(name, known);
+        String hint = near.isEmpty() ? "installed: " + String.join(", ", known) : near;
+        return new CommandFailed(Problem.Code.NOT_FOUND, message + "; " + hint);
     }
 
     /** The files of a configured module. Fails when it has no active configuration. */
@@ -97,8 +98,9 @@ public final class Modules {
         ModuleHome module = required(name);
         if (!isConfigured(name)) {
             throw new CommandFailed(
-                    "the module %1$s is not configured: run safekit config -m %1$s"
-                            .formatted(name));
+                            Problem.Code.CONFLICT,
+                            "the module %s is not configured".formatted(name))
+                    .advise("run %s", "safekit config -m " + name);
         }
         return module;
     }
@@ -145,6 +147,7 @@ public final class Modules {
     public static String valid(String name) throws CommandFailed {
         if (!isName(name)) {
             throw new CommandFailed(
+                    Problem.Code.INVALID_ARGUMENT,
                     "'%s' is not a module name, expected: letters, digits and . - _"
                             .formatted(name));
         }

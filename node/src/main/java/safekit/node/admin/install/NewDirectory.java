@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import safekit.api.CommandFailed;
+import safekit.api.Problem;
 import safekit.core.config.Finding;
 import safekit.core.config.Parsed;
 import safekit.core.config.module.FilledTemplate;
@@ -47,8 +48,8 @@ public final class NewDirectory {
         boolean exists = Files.isDirectory(directory);
         if (exists && !directory.toRealPath().equals(directory)) {
             throw new CommandFailed(
-                    "%s is not a real path: give %s instead"
-                            .formatted(directory, directory.toRealPath()));
+                            Problem.Code.INVALID_ARGUMENT, directory + " is not a real path")
+                    .advise("give " + directory.toRealPath() + " instead");
         }
         String xml = FilledTemplate.with(SMALLEST_MIRROR, "DIRECTORY", directory.toString());
         Parsed<ModuleConfig> parsed = ModuleReader.read("", xml, Map.of());
@@ -62,8 +63,9 @@ public final class NewDirectory {
             throws CommandFailed {
         if (taken.startsWith(directory) || directory.startsWith(taken)) {
             throw new CommandFailed(
-                    "%s overlaps with %s %s: give the directory of the application's data"
-                            .formatted(directory, owner, taken));
+                            Problem.Code.CONFLICT,
+                            "%s overlaps with %s %s".formatted(directory, owner, taken))
+                    .advise("give the directory of the application's data");
         }
     }
 
@@ -71,7 +73,9 @@ public final class NewDirectory {
         for (Finding finding : findings) {
             if (finding.isError()) {
                 String fix = finding.howToCorrect();
-                throw new CommandFailed(finding.what() + (fix.isEmpty() ? "" : ": " + fix));
+                throw new CommandFailed(
+                        Problem.Code.INVALID_ARGUMENT,
+                        finding.what() + (fix.isEmpty() ? "" : ": " + fix));
             }
         }
     }

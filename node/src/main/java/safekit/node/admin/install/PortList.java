@@ -3,6 +3,7 @@ package safekit.node.admin.install;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import safekit.api.config.Ports;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.network.Farm;
 import safekit.core.config.module.network.Heart;
@@ -17,30 +18,24 @@ public final class PortList {
     /**
      * The ports of a module. Without a configuration they are those of a mirror with replication.
      */
-    public static List<String> of(int clusterPort, int moduleId, @Nullable ModuleConfig config) {
-        List<String> lines = new ArrayList<>();
-        lines.add("List of the ports used by SafeKit");
-        lines.add("Process         Ports");
-        add(lines, "safeadmin", "port", "UDP", clusterPort);
-        add(lines, "webconsole", "port", "TCP", WEB_CONSOLE);
+    public static Ports of(int clusterPort, int moduleId, @Nullable ModuleConfig config) {
+        List<Ports.Port> ports = new ArrayList<>();
+        ports.add(new Ports.Port("safeadmin", "port", "UDP", clusterPort));
+        ports.add(new Ports.Port("webconsole", "port", "TCP", WEB_CONSOLE));
         Heart heart = config == null ? null : config.heart();
         Farm farm = config == null ? null : config.farm();
         if (heart != null || config == null) {
             int port = heart == null ? ModulePorts.heartbeat(moduleId) : heart.port(moduleId);
-            add(lines, "heart", "port", "UDP", port);
+            ports.add(new Ports.Port("heart", "port", "UDP", port));
         }
         if (farm != null) {
-            add(lines, "farm", "port", "UDP", farm.port(moduleId));
+            ports.add(new Ports.Port("farm", "port", "UDP", farm.port(moduleId)));
         }
         if (heart != null || config == null) {
-            add(lines, "rfs", "safenfs_port", "TCP", ModulePorts.replication(moduleId));
+            ports.add(
+                    new Ports.Port(
+                            "rfs", "safenfs_port", "TCP", ModulePorts.replication(moduleId)));
         }
-        return lines;
-    }
-
-    private static void add(
-            List<String> lines, String process, String name, String protocol, int port) {
-        lines.add(process);
-        lines.add("        %s    %s %d".formatted(name, protocol, port));
+        return new Ports(ports);
     }
 }

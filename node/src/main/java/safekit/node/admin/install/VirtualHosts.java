@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import safekit.api.CommandFailed;
+import safekit.api.Problem;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.VirtualHost;
 import safekit.node.disk.FileTree;
@@ -33,9 +34,8 @@ final class VirtualHosts {
         Path library = home.safe().resolve("private/lib").resolve(LIBRARY);
         if (!Files.exists(library)) {
             throw new CommandFailed(
-                    library
-                            + " is missing, which <vhost> needs: this SafeKit was built without a C"
-                            + " compiler");
+                            Problem.Code.UNSUPPORTED, library + " is missing, which <vhost> needs")
+                    .because("this SafeKit was built without a C compiler");
         }
         Path own = ownCopy(library, module.userVar());
         if (Files.isExecutable(library) && !Files.isExecutable(own)) { // SAFEVAR is noexec.

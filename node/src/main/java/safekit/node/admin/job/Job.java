@@ -112,6 +112,11 @@ public final class Job implements Reporter {
         return cancelled || (attached != null && attached.isAbandoned());
     }
 
+    @Override
+    public JobSummary job() {
+        return summary();
+    }
+
     public void cancel() {
         cancelled = true;
     }

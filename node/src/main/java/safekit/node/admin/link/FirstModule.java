@@ -40,7 +40,7 @@ final class FirstModule {
     private final ClusterCommands clusters;
     private final Answer.Handler here;
     private final ClusterDelivery.Progress progress;
-    private final ModuleDelivery.Contents contents;
+    private final NodeOrders.Exporter contents;
     private final Installation installation;
 
     /** A question for the administrator; the key is also the name of the option. */
@@ -50,7 +50,7 @@ final class FirstModule {
             Home home,
             ClusterCommands clusters,
             Answer.Handler here,
-            ModuleDelivery.Contents contents,
+            NodeOrders.Exporter contents,
             ClusterDelivery.Progress progress) {
         this.progress = progress;
         this.home = home;
@@ -223,9 +223,7 @@ final class FirstModule {
                 DurableFile.write(
                         home.module(module).userconfig(), filled(xml, answers, now, nodes));
                 makeDirectories(command, nodes, sessions, answers.directories());
-                int _ =
-                        new ModuleDelivery(sessions, contents, _ -> false)
-                                .run(nodes, with(command, "-E", Map.of("module", module)), answer);
+                contents.run(nodes, with(command, "-E", Map.of("module", module)), answer);
             } catch (IOException | CommandFailed failed) {
                 answer.error("The module %s is removed again, because:".formatted(module));
                 answer.error("Error: " + failed.getMessage());

@@ -23,9 +23,6 @@ public final class NodeOrders implements Answer.Handler, AutoCloseable {
     /** The option of a request that names nodes. */
     private static final String NODES = "nodes=";
 
-    /** The command that gives these nodes a module's configuration. */
-    private static final String DELIVER = "-E";
-
     /** The command that gives these nodes the cluster's configuration. */
     private static final String DELIVER_CLUSTER = "-G";
 
@@ -35,22 +32,28 @@ public final class NodeOrders implements Answer.Handler, AutoCloseable {
 
     private final Home home;
     private final Answer.Handler here;
-    private final ModuleDelivery.Contents modules;
+    private final Exporter modules;
     private final ClusterCommands clusters;
     private final Predicate<String> off;
     private final UnfinishedCluster unfinished;
     private volatile @Nullable Cluster cluster;
     private @Nullable LinkServer server;
 
+    // TRANSITIONAL: init calls ModuleDelivery itself once it has left this package.
+    public interface Exporter {
+        void run(List<String> nodes, Request command, Answer answer)
+                throws IOException, CommandFailed;
+    }
+
     /**
      * @param here runs a command on this node
-     * @param modules packs the configurations of this node's modules
+     * @param modules applies a module's configuration on several nodes
      * @param off whether nothing at all is heard of a node
      */
     public NodeOrders(
             Home home,
             Answer.Handler here,
-            ModuleDelivery.Contents modules,
+            Exporter modules,
             ClusterCommands clusters,
             Predicate<String> off) {
         this.home = home;
@@ -136,7 +139,6 @@ public final class NodeOrders implements Answer.Handler, AutoCloseable {
         List<String> named = NodeNames.parse(nodes, now.config());
         var sessions = new NodeSession.Opener(home, now, here, answer.peer());
         return switch (command.arguments().getFirst()) {
-            case DELIVER -> new ModuleDelivery(sessions, modules, off).run(named, command, answer);
             case DELIVER_CLUSTER -> {
                 ClusterCommands.Content content = clusters.pack(answer);
                 yield new ClusterDelivery(command, answer, unfinished)

@@ -9,6 +9,7 @@ import safekit.api.Common;
 import safekit.api.Operation;
 import safekit.api.Parameter;
 import safekit.api.Progress;
+import safekit.api.job.JobSummary;
 import safekit.core.base.Check;
 import safekit.core.local.LocalMessage.Request;
 import safekit.node.local.Reporter;
@@ -164,5 +165,10 @@ public final class Call implements Reporter {
     @Override
     public boolean isAbandoned() {
         return reporter.isAbandoned();
+    }
+
+    @Override
+    public @Nullable JobSummary job() {
+        return reporter.job();
     }
 }

@@ -17,19 +17,20 @@ import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 
 /**
- * Keeps for each module the last configuration that was given to several nodes, for those that were
- * off. While one is being given out, an offer stands beside it (docs/protocol/files.md).
+ * Stores the last configuration version of each module that was delivered to several nodes, for
+ * nodes that were offline. A delivery in progress is stored beside it as an offer
+ * (docs/protocol/files.md).
  */
-public final class Editions {
-    private static final System.Logger LOG = System.getLogger(Editions.class.getName());
-    private static final String EDITION = "edition";
+public final class ConfigVersions {
+    private static final System.Logger LOG = System.getLogger(ConfigVersions.class.getName());
+    private static final String VERSION = "edition";
     private static final String OFFER = "offer";
     private static final String KEY = "conf/modulekey.dat";
 
     private final Home home;
     private final Modules modules;
 
-    public Editions(Home home, Modules modules) {
+    public ConfigVersions(Home home, Modules modules) {
         this.home = home;
         this.modules = modules;
     }
@@ -37,17 +38,17 @@ public final class Editions {
     /**
      * A configuration of which this node does not know yet whether all nodes get it.
      *
-     * @param number of the edition; 0 from a node of an older version, which does not number them
-     * @param giver the node that gives it; empty when it is this one
+     * @param number of the version; 0 from a node of an older release, which does not number them
+     * @param sender the coordinating node; empty when it is this one
      * @param nodes that get it
      * @param fresh whether the module is new on this node
      * @param before the signature of the configuration that was active before; empty without one
      */
     public record Offer(
-            long number, String giver, List<String> nodes, boolean fresh, String before) {}
+            long number, String sender, List<String> nodes, boolean fresh, String before) {}
 
     /**
-     * An edition as it is sent to a node that missed it.
+     * A version as it is sent to a node that missed it.
      *
      * @param nodes for which it is
      * @param variables with which it was applied
@@ -94,13 +95,13 @@ public final class Editions {
         return nodes.isEmpty() ? List.of() : List.of(nodes.split(",", -1));
     }
 
-    /** What this node holds of the module's editions. */
+    /** What this node holds of the module's versions. */
     public Held held(String module) throws IOException {
-        long edition = number(read(module, EDITION));
+        long version = number(read(module, VERSION));
         Offer offer = offer(module);
         return offer == null || offer.number() == 0
-                ? Held.settled(edition)
-                : new Held(edition, offer.number(), isApplied(module, offer), offer.giver());
+                ? Held.settled(version)
+                : new Held(version, offer.number(), isApplied(module, offer), offer.sender());
     }
 
     /** Whether the offered configuration is the active one. */
@@ -137,7 +138,7 @@ public final class Editions {
                         "number",
                         Long.toString(offer.number()),
                         "giver",
-                        offer.giver(),
+                        offer.sender(),
                         "nodes",
                         String.join(",", offer.nodes()),
                         "fresh",
@@ -169,12 +170,12 @@ public final class Editions {
     }
 
     /**
-     * The variables for the configuration before the offer: those of the edition, and where that is
+     * The variables for the configuration before the offer: those of the version, and where that is
      * not known, those that came with the offer.
      */
     public Map<String, String> formerVariables(String module) throws IOException {
         var all = new HashMap<>(variables(module, number(read(module, OFFER))).values());
-        all.putAll(variables(module, number(read(module, EDITION))).values());
+        all.putAll(variables(module, number(read(module, VERSION))).values());
         return all;
     }
 
@@ -209,13 +210,13 @@ public final class Editions {
         }
     }
 
-    /** Makes the offered configuration the module's edition, because all nodes have it. */
+    /** Makes the offered configuration the module's version, because all nodes have it. */
     public void keep(String module) throws IOException {
         Offer offer = offer(module);
         if (offer != null && offer.number() != 0) {
             write(
                     module,
-                    EDITION,
+                    VERSION,
                     Map.of(
                             "number",
                             Long.toString(offer.number()),
@@ -227,14 +228,14 @@ public final class Editions {
         drop(module);
     }
 
-    /** Forgets the offer, and the content of all but the edition. */
+    /** Forgets the offer, and the content of all but the version. */
     public void drop(String module) throws IOException {
         Files.deleteIfExists(directory(module).resolve(OFFER));
-        retain(module, Long.toString(number(read(module, EDITION))));
+        retain(module, Long.toString(number(read(module, VERSION))));
     }
 
     /**
-     * Forgets the offer, because the administrator of this node has decided for himself. It is not
+     * Forgets the offer, because the administrator of this node has overridden it. It is not
      * applied here again, and no other node gets it from here.
      */
     public void overrule(String module) throws IOException {
@@ -243,17 +244,17 @@ public final class Editions {
     }
 
     /**
-     * Called after the administrator of this node has configured the module for himself, or removed
-     * it. If that is another configuration than the edition, no node gets the edition from here,
-     * and this node gets none of those that there are now.
+     * Called after the administrator of this node has configured the module locally, or removed it.
+     * If that is another configuration than the version, no node gets the version from here, and
+     * this node gets none of those that there are now.
      *
      * @param greatest the greatest number that the other nodes tell
      */
     public void decidedHere(String module, long greatest) throws IOException {
-        Map<String, String> values = read(module, EDITION);
+        Map<String, String> values = read(module, VERSION);
         long number = Math.max(number(values), greatest);
         if (number != 0 && (!isThere(module) || greatest > number(values))) {
-            write(module, EDITION, Map.of("number", Long.toString(number)));
+            write(module, VERSION, Map.of("number", Long.toString(number)));
             retain(module, "-");
         }
     }
@@ -274,11 +275,11 @@ public final class Editions {
     }
 
     /**
-     * Whether other nodes can get the module's edition from here. When the administrator of this
+     * Whether other nodes can get the module's version from here. When the administrator of this
      * node has gone back to another configuration since, nobody else gets it.
      */
     private boolean isThere(String module) throws IOException {
-        Map<String, String> values = read(module, EDITION);
+        Map<String, String> values = read(module, VERSION);
         ModuleHome here = home.module(module);
         String signature = values.getOrDefault("signature", "");
         return modules.isInstalled(module)
@@ -287,13 +288,13 @@ public final class Editions {
                         || signature.equals(ConfigSignature.of(here.current()).hex()));
     }
 
-    /** The numbers of the editions that other nodes can get from here, by module. */
+    /** The numbers of the versions that other nodes can get from here, by module. */
     public Map<String, Long> numbers() throws IOException {
         var numbers = new TreeMap<String, Long>();
         for (String module : modules.installed().keySet()) {
             try {
                 if (isThere(module)) {
-                    numbers.put(module, number(read(module, EDITION)));
+                    numbers.put(module, number(read(module, VERSION)));
                 }
             } catch (IOException damaged) {
                 LOG.log(System.Logger.Level.ERROR, "{0}: {1}", directory(module), damaged);
@@ -302,9 +303,9 @@ public final class Editions {
         return numbers;
     }
 
-    /** The edition with its content; null when this node cannot give it. */
+    /** The version with its content; null when this node cannot give it. */
     public @Nullable Stored stored(String module) throws IOException {
-        Map<String, String> values = read(module, EDITION);
+        Map<String, String> values = read(module, VERSION);
         long number = number(values);
         ModuleHome here = home.module(module);
         if (!isThere(module)) {

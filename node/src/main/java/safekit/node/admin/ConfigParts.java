@@ -1,0 +1,82 @@
+package safekit.node.admin;
+
+import java.io.IOException;
+import java.util.List;
+import safekit.api.Arguments;
+import safekit.api.Caller;
+import safekit.api.CommandFailed;
+import safekit.api.Role;
+import safekit.api.catalog.ModuleOperations;
+import safekit.core.local.LocalMessage.Request;
+import safekit.node.admin.configure.Configurator;
+import safekit.node.admin.configure.InstallLock;
+import safekit.node.admin.configure.Installer;
+import safekit.node.admin.configure.Services;
+import safekit.node.admin.delivery.DeliveryReceiver;
+import safekit.node.admin.delivery.MissedConfigurations;
+import safekit.node.admin.delivery.ModuleDelivery;
+import safekit.node.admin.handler.config.ConfigHandlers;
+import safekit.node.admin.handler.config.DeliveryHandlers;
+import safekit.node.admin.handler.config.InstallHandlers;
+import safekit.node.admin.install.ConfigVersions;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Handlers;
+import safekit.node.cluster.ClusterCommands;
+import safekit.node.cluster.ClusterMembers;
+import safekit.node.home.Home;
+import safekit.node.local.Answer;
+
+/** Connects the parts that install and configure modules and deliver their configurations. */
+final class ConfigParts {
+    private final Configurator configurator;
+    private final DeliveryReceiver receiver;
+    private final ModuleDelivery delivery;
+    private final MissedConfigurations missed;
+
+    /**
+     * Registers the handlers.
+     *
+     * @param here runs a request on this node
+     */
+    ConfigParts(Services services, ClusterMembers members, Handlers handlers, Answer.Handler here) {
+        Home home = services.home();
+        ClusterCommands cluster = services.cluster();
+        var lock = new InstallLock();
+        configurator = new Configurator(services, lock);
+        receiver = new DeliveryReceiver(services, configurator, members);
+        delivery = new ModuleDelivery(home, cluster, here, members::isOff);
+        missed = new MissedConfigurations(home, cluster, members, receiver, here);
+        var installer = new Installer(services, lock, configurator);
+        new InstallHandlers(services.modules(), cluster, installer, receiver).register(handlers);
+        new ConfigHandlers(home, configurator, installer, receiver).register(handlers);
+        new DeliveryHandlers(cluster, delivery, receiver).register(handlers);
+    }
+
+    /** Completes or rolls back what a crash of safeadmin has interrupted. */
+    void recover() throws IOException {
+        configurator.recover();
+        receiver.recover();
+    }
+
+    // TRANSITIONAL: for init, until it is an operation.
+    void export(List<String> nodes, Request command, Answer answer)
+            throws IOException, CommandFailed {
+        List<String> words = command.arguments();
+        var arguments = Arguments.parse(ModuleOperations.EXPORT, words.subList(1, words.size()));
+        var caller = new Caller(answer.peer(), Role.ADMIN, Caller.Origin.LOCAL);
+        var call = new Call(arguments, caller, command.directory(), command.environment(), answer);
+        var _ = delivery.deliverToAll(nodes, call.module(), call);
+    }
+
+    ModuleDelivery delivery() {
+        return delivery;
+    }
+
+    MissedConfigurations missed() {
+        return missed;
+    }
+
+    ConfigVersions versions() {
+        return receiver.versions();
+    }
+}

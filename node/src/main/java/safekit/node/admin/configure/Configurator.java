@@ -1,0 +1,229 @@
+package safekit.node.admin.configure;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
+import safekit.core.compare.Difference;
+import safekit.core.config.module.ModuleConfig;
+import safekit.node.address.VirtualAddresses;
+import safekit.node.admin.install.Configuration;
+import safekit.node.admin.install.FreedDirectories;
+import safekit.node.admin.install.History;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.supervision.RunningModule;
+import safekit.node.admin.supervision.Supervisor;
+import safekit.node.cluster.Cluster;
+import safekit.node.home.ModuleHome;
+import safekit.node.local.Reporter;
+import safekit.node.setup.KeptPair;
+import safekit.node.store.UserSetting;
+
+/**
+ * Applies and removes the configurations of this node's modules, running or stopped. A command
+ * first waits for a stop that is in progress, and only then takes the install lock, so that other
+ * modules can be configured meanwhile. Thread-safe.
+ */
+public final class Configurator {
+    private final Services services;
+    private final InstallLock lock;
+    private final Modules modules;
+    private final Supervisor supervisor;
+    private final Configuration configuration;
+    private final History history;
+
+    public Configurator(Services services, InstallLock lock) {
+        this.services = services;
+        this.lock = lock;
+        modules = services.modules();
+        supervisor = services.supervisor();
+        configuration = new Configuration(services.home(), modules);
+        history = new History(services.home());
+    }
+
+    /** Rolls back what a crash of safeadmin has interrupted. */
+    public void recover() throws IOException {
+        configuration.recover();
+    }
+
+    /** Checks the edited configuration and returns it. Changes nothing. */
+    public ModuleConfig check(String name, Map<String, String> environment, Reporter reporter)
+            throws IOException, CommandFailed {
+        return configuration.confcheck(name, services.cluster().required(), environment, reporter);
+    }
+
+    /** Fails if the module is running and could not apply this configuration without a stop. */
+    public void requireApplicable(String name, ModuleConfig next, Reporter reporter)
+            throws IOException, CommandFailed {
+        if (supervisor.runs(name)) {
+            running(name, reporter).admit(modules.required(name), next);
+        }
+    }
+
+    /** Makes the edited configuration the active one. After a failure the previous one stays. */
+    public void configure(ConfigRequest request, Reporter reporter)
+            throws IOException, CommandFailed {
+        String name = request.module();
+        services.stops().awaitEnd(name, "config", reporter);
+        lock.run(name, reporter, () -> apply(request, reporter));
+    }
+
+    private void apply(ConfigRequest request, Reporter reporter) throws IOException, CommandFailed {
+        String name = request.module();
+        ModuleHome module = modules.required(name);
+        Cluster cluster = services.cluster().required();
+        // A starting process reads the configuration, and could keep one that is then refused.
+        supervisor.questions().awaitProcess(name);
+        if (supervisor.runs(name)) {
+            applyWhileRunning(module, cluster, request, reporter);
+        } else {
+            supervisor.whileStopped(
+                    name, () -> applyWhileStopped(module, cluster, request, reporter));
+            services.publish().run();
+            Firewall.open(module, reporter);
+        }
+        if (!request.isDelivery()) {
+            reportDifferences(module, reporter);
+        }
+    }
+
+    private void applyWhileRunning(
+            ModuleHome module, Cluster cluster, ConfigRequest request, Reporter reporter)
+            throws IOException, CommandFailed {
+        String name = module.name();
+        String peer = request.peer();
+        if (peer != null) {
+            // A running pair must stay together, so only a module without a peer can get one.
+            if (services.pairs().obstacle(name) == null) {
+                throw RunningModule.refusal(name, "is running and keeps its other node");
+            }
+            services.pairs().name(module, peer);
+        }
+        RunningModule process = running(name, reporter);
+        var switches = new ArrayList<String>();
+        supervisor.whileNoneStarts(
+                name,
+                () -> {
+                    configuration.config(name, cluster, request.environment(), process, reporter);
+                    history.keep(module, request.author());
+                    switches.addAll(UserSetting.reset(module));
+                });
+        supervisor.settings().lifeChecks().reconfigured(name, supervisor.settings());
+        supervisor.settings().bootConfigured(module);
+        services.publish().run();
+        Firewall.open(module, reporter);
+        process.reset(switches, supervisor.settings().failover(module));
+    }
+
+    private void applyWhileStopped(
+            ModuleHome module, Cluster cluster, ConfigRequest request, Reporter reporter)
+            throws IOException, CommandFailed {
+        String name = module.name();
+        String peer = request.peer();
+        if (peer != null) {
+            services.pairs().name(module, peer);
+        }
+        new IdAdoption(services).adopt(request, reporter);
+        ModuleConfig previous = previous(module);
+        List<Path> before = FreedDirectories.of(previous);
+        configuration.config(
+                name, cluster, request.environment(), Configuration.User.NOBODY, reporter);
+        history.keep(module, request.author());
+        VirtualAddresses.removeAll(module, previous);
+        UserSetting.reset(module);
+        supervisor.settings().bootConfigured(module);
+        List<Path> after = FreedDirectories.of(modules.active(name));
+        List<Path> removed = before.stream().filter(each -> !after.contains(each)).toList();
+        List<Path> added = after.stream().filter(each -> !before.contains(each)).toList();
+        boolean keepsSome = removed.size() < before.size();
+        supervisor.configurationChanged(name, false);
+        try {
+            FreedDirectories.open(module, removed);
+            FreedDirectories.mark(module, keepsSome ? added : List.of());
+        } finally {
+            supervisor.configurationChanged(name, true);
+        }
+    }
+
+    private RunningModule running(String name, Reporter reporter) {
+        return new RunningModule(name, modules, supervisor.questions(), reporter);
+    }
+
+    /** Warns of what still differs on the other nodes, and names the command that fixes it. */
+    private void reportDifferences(ModuleHome module, Reporter reporter)
+            throws IOException, CommandFailed {
+        String name = module.name();
+        List<Difference> differences = services.nodes().differences(name);
+        differences.forEach(each -> reporter.warn(each.text()));
+        if (!differences.isEmpty()) {
+            List<String> pair = KeptPair.read(module).nodes();
+            reporter.warn(
+                    "All its nodes get what this one has by: safekit -H %s -E %s"
+                            .formatted(pair.isEmpty() ? "\"*\"" : String.join(",", pair), name));
+        }
+        String obstacle = services.pairs().obstacle(name);
+        if (obstacle != null) {
+            reporter.warn("%s cannot start yet: %s".formatted(name, obstacle));
+        }
+    }
+
+    /** The command that applies a module's edited files on all nodes that have the module. */
+    public String applyCommand(ModuleHome module) throws IOException, CommandFailed {
+        List<String> all =
+                services.cluster().current() == null ? List.of() : services.nodes().of(module);
+        return all.size() < 2
+                ? "safekit config -m " + module.name()
+                : "safekit -H %s -E %s".formatted(String.join(",", all), module.name());
+    }
+
+    /** Removes the active configuration of a stopped module. */
+    public void deconfigure(String name, Reporter reporter) throws IOException, CommandFailed {
+        services.stops().awaitEnd(name, "deconfig", reporter);
+        lock.run(
+                name,
+                reporter,
+                () -> {
+                    supervisor.whileStopped(name, () -> release(name, reporter));
+                    services.publish().run();
+                });
+    }
+
+    /**
+     * Removes the active configuration, and returns the directories that it replicated. Their write
+     * protection goes first: if safeadmin crashes in between, the module is still configured, and
+     * the next start restores the protection.
+     */
+    List<Path> release(String name, Reporter reporter) throws IOException, CommandFailed {
+        ModuleHome module = modules.required(name);
+        ModuleConfig previous = previous(module);
+        List<Path> directories = FreedDirectories.of(previous);
+        supervisor.configurationChanged(name, false);
+        try {
+            VirtualAddresses.removeAll(module, previous);
+            FreedDirectories.open(module, directories);
+            configuration.deconfig(name, reporter);
+            KeptPair.forget(module);
+            Firewall.close(module, reporter);
+        } finally {
+            if (modules.isConfigured(name)) {
+                supervisor.configurationChanged(name, true);
+            }
+        }
+        return directories;
+    }
+
+    /**
+     * The active configuration; null if there is none or it is unreadable. In the second case it is
+     * unknown which directories were protected, so the next resync compares everything.
+     */
+    private @Nullable ModuleConfig previous(ModuleHome module) throws IOException {
+        ModuleConfig config = modules.readable(module.name());
+        if (config == null && modules.isConfigured(module.name())) {
+            FreedDirectories.distrust(module);
+        }
+        return config;
+    }
+}

@@ -1,0 +1,134 @@
+package safekit.node.admin.configure;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
+import safekit.api.config.InstalledModule;
+import safekit.node.admin.install.History;
+import safekit.node.admin.install.Installation;
+import safekit.node.admin.install.RetainedQuarantines;
+import safekit.node.disk.DurableFile;
+import safekit.node.home.ModuleHome;
+import safekit.node.local.Reporter;
+
+/** Creates, replaces and removes the edited files of modules, under the lock. Thread-safe. */
+public final class Installer {
+    private static final int KEY_BYTES = 32;
+
+    private final Services services;
+    private final InstallLock lock;
+    private final Configurator configurator;
+    private final Installation installation;
+
+    public Installer(Services services, InstallLock lock, Configurator configurator) {
+        this.services = services;
+        this.lock = lock;
+        this.configurator = configurator;
+        installation = new Installation(services.home(), services.modules());
+    }
+
+    /** See {@link Installation#install}. The module must not be running. */
+    public InstalledModule install(
+            String name, @Nullable String file, int id, boolean reinstall, Reporter reporter)
+            throws IOException, CommandFailed {
+        var result = new ArrayList<Installation.Installed>();
+        lock.run(
+                name,
+                reporter,
+                () -> {
+                    var taken = services.idsElsewhere().get();
+                    services.supervisor()
+                            .whileStopped(
+                                    name,
+                                    () ->
+                                            result.add(
+                                                    installation.install(
+                                                            name, file, id, reinstall, taken)));
+                    services.publish().run();
+                });
+        Installation.Installed done = result.getFirst();
+        reporter.step("Module %s installed with id %d".formatted(name, done.id()));
+        done.warnings().forEach(reporter::warn);
+        String source = "It was made from " + done.archive();
+        if (done.isBackup()) {
+            reporter.warn(source + ", the backup of an uninstalled module without its key");
+        } else if (done.hadChoice()) {
+            reporter.warn(source);
+        }
+        return new InstalledModule(name, done.id(), done.archive().toString());
+    }
+
+    /**
+     * Deconfigures and removes a stopped module.
+     *
+     * @param discard makes no backup, for a module that {@code init} could not complete
+     */
+    public void uninstall(String name, boolean discard, Reporter reporter)
+            throws IOException, CommandFailed {
+        services.stops().awaitEnd(name, "uninstall", reporter);
+        lock.run(
+                name,
+                reporter,
+                () -> {
+                    services.supervisor().whileStopped(name, () -> remove(name, discard, reporter));
+                    services.publish().run();
+                });
+    }
+
+    private void remove(String name, boolean discard, Reporter reporter)
+            throws IOException, CommandFailed {
+        List<Path> directories = configurator.release(name, reporter);
+        if (discard) {
+            installation.discard(name, directories);
+            return;
+        }
+        ModuleHome module = services.modules().required(name);
+        Path keyless = installation.uninstall(name, directories);
+        RetainedQuarantines.report(module, reporter);
+        if (keyless != null) {
+            reporter.warn(
+                    "%s does not hold the key of the module: to install it again, copy conf/modulekey.dat from the other node"
+                            .formatted(keyless));
+        }
+    }
+
+    /** Replaces the edited files with those of an earlier configuration. */
+    public void restore(String name, String date, String author, Reporter reporter)
+            throws IOException, CommandFailed {
+        lock.run(
+                name,
+                reporter,
+                () -> {
+                    ModuleHome module = services.modules().required(name);
+                    new History(services.home()).restore(module, date, author);
+                    reporter.step(
+                            "%s has the files of %s again; to apply them: %s"
+                                    .formatted(
+                                            module.current(),
+                                            date,
+                                            configurator.applyCommand(module)));
+                });
+    }
+
+    public void generateKey(String name, Reporter reporter) throws IOException, CommandFailed {
+        byte[] key = new byte[KEY_BYTES];
+        new SecureRandom().nextBytes(key);
+        byte[] text = (HexFormat.of().formatHex(key) + "\n").getBytes(StandardCharsets.US_ASCII);
+        lock.run(name, reporter, () -> DurableFile.writePrivately(keyFile(name), text));
+    }
+
+    public void deleteKey(String name, Reporter reporter) throws IOException, CommandFailed {
+        lock.run(name, reporter, () -> Files.deleteIfExists(keyFile(name)));
+    }
+
+    private Path keyFile(String name) throws IOException, CommandFailed {
+        return services.modules().required(name).current().resolve("conf/modulekey.dat");
+    }
+}

@@ -1,0 +1,237 @@
+package safekit.node.admin.delivery;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.Problem;
+import safekit.api.catalog.DeliveryOperations;
+import safekit.api.config.ExportedModule;
+import safekit.core.delivery.Distribution;
+import safekit.core.delivery.Distribution.Step;
+import safekit.core.delivery.Held;
+import safekit.node.admin.install.Delivery;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.link.NodeSession;
+import safekit.node.admin.operation.Call;
+import safekit.node.cluster.ClusterCommands;
+import safekit.node.home.Home;
+import safekit.node.local.Answer;
+
+/**
+ * Coordinates {@code -E}: applies the configuration that was edited on this node on several nodes,
+ * on all of them or on none. Thread-safe.
+ */
+public final class ModuleDelivery {
+    /** How long to retry: a node that has just lost power counts as online for some seconds. */
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(15);
+
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
+
+    private final Home home;
+    private final ClusterCommands cluster;
+    private final Answer.Handler here;
+    private final Predicate<String> isOffline;
+
+    /**
+     * @param here runs a request on this node
+     */
+    public ModuleDelivery(
+            Home home, ClusterCommands cluster, Answer.Handler here, Predicate<String> isOffline) {
+        this.home = home;
+        this.cluster = cluster;
+        this.here = here;
+        this.isOffline = isOffline;
+    }
+
+    /** Skips nodes that are offline. They catch up later ({@link MissedConfigurations}). */
+    public ExportedModule deliver(List<String> nodes, String module, Call call)
+            throws IOException, CommandFailed {
+        return run(nodes, module, call, node -> nodes.size() > 1 && isOffline.test(node));
+    }
+
+    /** Like {@link #deliver}, but fails unless every node answers. */
+    public ExportedModule deliverToAll(List<String> nodes, String module, Call call)
+            throws IOException, CommandFailed {
+        return run(nodes, module, call, _ -> false);
+    }
+
+    private ExportedModule run(
+            List<String> nodes, String module, Call call, Predicate<String> maySkip)
+            throws IOException, CommandFailed {
+        var sessions = new NodeSession.Opener(home, cluster.required(), here, call.caller().user());
+        var modules = new Modules(home);
+        Delivery.Content content = Delivery.Content.of(home, modules, modules.required(module));
+        try (var run = new Run(nodes, module, content, sessions, call)) {
+            if (content.mirror() && nodes.size() > 2) {
+                throw new CommandFailed(
+                                Problem.Code.INVALID_ARGUMENT,
+                                module + " is a mirror, which has two nodes")
+                        .advise(
+                                "name them, as in %s",
+                                "safekit -H %s,%s -E %s"
+                                        .formatted(nodes.get(0), nodes.get(1), module));
+            }
+            List<String> reached = run.connect(maySkip);
+            requireAccepted(Distribution.run(reached, sessions.ownNode(), run), module, call);
+            List<String> offline = nodes.stream().filter(node -> !reached.contains(node)).toList();
+            call.step(
+                    "The module %s has this configuration on %s"
+                            .formatted(module, String.join(", ", reached)));
+            for (String node : offline) {
+                call.step(
+                        "%s is off: it gets this configuration when it returns, before %s starts there"
+                                .formatted(node, module));
+            }
+            return new ExportedModule(module, reached, offline);
+        } finally {
+            Files.deleteIfExists(content.archive());
+        }
+    }
+
+    private static void requireAccepted(Distribution.Result result, String module, Call call)
+            throws CommandFailed {
+        if (result.refused().isEmpty()) {
+            return;
+        }
+        for (String node : result.untold()) {
+            call.warn(
+                    "%s does not answer: it goes back to what it had when it hears this node again"
+                            .formatted(node));
+        }
+        if (call.isCancelled()) {
+            throw new CommandFailed(
+                    Problem.Code.CANCELLED,
+                    "the job was cancelled, so all nodes keep their configuration of " + module);
+        }
+        throw new CommandFailed(
+                Problem.Code.FAILED,
+                "%s does not take the configuration of %s, so all nodes keep the one that they had"
+                        .formatted(result.refused(), module));
+    }
+
+    /** Carries out the steps of one delivery on the nodes. */
+    private static final class Run implements Distribution.Nodes, AutoCloseable {
+        private final List<String> nodes;
+        private final Delivery.Content content;
+        private final NodeSession.Opener sessions;
+        private final Call call;
+        private final DeliverySteps.Context context;
+        private final List<NodeSession> open = new ArrayList<>();
+        private final Map<String, DeliverySteps> steps = new HashMap<>();
+        private final Set<String> begun = new HashSet<>();
+        private long highestKnown;
+        private long version;
+
+        Run(
+                List<String> nodes,
+                String module,
+                Delivery.Content content,
+                NodeSession.Opener sessions,
+                Call call) {
+            this.nodes = nodes;
+            this.content = content;
+            this.sessions = sessions;
+            this.call = call;
+            context =
+                    new DeliverySteps.Context(
+                            DeliverySteps.Context.newId(),
+                            module,
+                            Objects.requireNonNullElse(
+                                    call.find(Common.COMMAND_LINE), "-E " + module),
+                            call::request,
+                            NodeSession.relay(call));
+        }
+
+        /** Connects to the nodes, and returns those that were not skipped. */
+        List<String> connect(Predicate<String> maySkip) throws CommandFailed {
+            var reached = new ArrayList<String>();
+            for (String node : nodes) {
+                NodeSession session = session(node, maySkip);
+                if (session != null) {
+                    add(node, session);
+                    reached.add(node);
+                }
+            }
+            if (reached.isEmpty()) {
+                throw new CommandFailed(
+                        Problem.Code.UNREACHABLE,
+                        "none of these nodes is there: " + String.join(", ", nodes));
+            }
+            if (!reached.contains(sessions.ownNode())) {
+                add(sessions.ownNode(), sessions.open(sessions.ownNode()));
+            }
+            return reached;
+        }
+
+        private void add(String node, NodeSession session) {
+            open.add(session);
+            steps.put(node, new DeliverySteps(context, node, session));
+        }
+
+        private @Nullable NodeSession session(String node, Predicate<String> maySkip)
+                throws CommandFailed {
+            long deadline = System.nanoTime() + CONNECT_TIMEOUT.toNanos();
+            while (true) {
+                try {
+                    return sessions.open(node);
+                } catch (CommandFailed unreachable) {
+                    if (maySkip.test(node)) {
+                        return null;
+                    }
+                    if (call.isAbandoned() || System.nanoTime() - deadline > 0) {
+                        throw unreachable; // It is online, so it must not differ from the others.
+                    }
+                    LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
+                }
+            }
+        }
+
+        @Override
+        public boolean does(String node, Step step) {
+            DeliverySteps on = steps.get(node);
+            if (on == null || (call.isCancelled() && step != Step.END && step != Step.UNDO)) {
+                return false;
+            }
+            boolean isHere = sessions.isHere(node);
+            String sender = isHere ? "" : sessions.ownNode();
+            boolean isRecipient = nodes.contains(node);
+            return switch (step) {
+                case BEGIN -> {
+                    Long known = on.begin(sender, false);
+                    highestKnown = Math.max(highestKnown, known == null ? 0 : known);
+                    yield known != null && begun.add(node);
+                }
+                case CHECK -> {
+                    if (version == 0) {
+                        version = Held.next(System.currentTimeMillis(), highestKnown);
+                    }
+                    var request = isRecipient ? DeliveryOperations.CHECK : DeliveryOperations.HOLD;
+                    yield (isHere || on.send(content))
+                            && on.propose(request, version, sender, nodes, content);
+                }
+                case APPLY -> !isRecipient || on.apply();
+                case END -> on.end();
+                case UNDO -> !begun.contains(node) || on.undo();
+            };
+        }
+
+        @Override
+        public void close() throws IOException {
+            for (NodeSession session : open) {
+                session.close();
+            }
+        }
+    }
+}

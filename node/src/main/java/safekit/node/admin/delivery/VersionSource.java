@@ -1,0 +1,131 @@
+package safekit.node.admin.delivery;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.Operation;
+import safekit.api.Problem;
+import safekit.api.catalog.DeliveryOperations;
+import safekit.api.config.DeliveryCopy;
+import safekit.api.config.DeliveryOutcome;
+import safekit.core.local.LocalMessage.Output;
+import safekit.core.local.LocalMessage.Request;
+import safekit.node.admin.install.ConfigVersions;
+import safekit.node.admin.install.Delivery;
+import safekit.node.admin.install.UsedVariables;
+import safekit.node.admin.link.NodeSession;
+import safekit.node.disk.FileTree;
+
+/** Asks another node about its version of a module's configuration. */
+record VersionSource(NodeSession.Opener sessions, String node, String module) {
+    private static final System.Logger LOG = System.getLogger(VersionSource.class.getName());
+
+    /** A node can be online and yet not answer, for example because its disk hangs. */
+    private static final long TIMEOUT_SECONDS = 60;
+
+    DeliveryOutcome outcome() throws IOException, CommandFailed {
+        var reply = new StringBuilder();
+        try (NodeSession session = open()) {
+            int code =
+                    session.ask(
+                            request(DeliveryOperations.OUTCOME), each -> reply.append(each.text()));
+            DeliveryOutcome outcome = DeliveryOutcome.parse(code, reply.toString());
+            if (outcome == null) {
+                throw refusal(reply.toString().strip());
+            }
+            return outcome;
+        }
+    }
+
+    /** Downloads the version into this directory. The caller deletes its archive. */
+    ConfigVersions.Stored download(Path directory) throws IOException, CommandFailed {
+        Path reply =
+                Files.createTempFile(FileTree.createPrivateDirectory(directory), module, ".reply");
+        try {
+            int code;
+            try (NodeSession session = open();
+                    OutputStream out = Files.newOutputStream(reply)) {
+                code = session.ask(request(DeliveryOperations.COPY), each -> write(out, each));
+            }
+            try (BufferedReader lines = Files.newBufferedReader(reply)) {
+                if (code != 0) {
+                    throw refusal(line(lines));
+                }
+                return read(lines, directory);
+            }
+        } finally {
+            Files.delete(reply);
+        }
+    }
+
+    private ConfigVersions.Stored read(BufferedReader lines, Path directory) throws IOException {
+        var first = new ArrayList<String>();
+        while (first.size() < DeliveryCopy.Header.LINES) {
+            first.add(line(lines));
+        }
+        DeliveryCopy.Header header = DeliveryCopy.Header.parse(first);
+        if (header == null) {
+            throw new IOException("the reply of " + node + " has an invalid header");
+        }
+        Path archive = Files.createTempFile(directory, module, ".missed");
+        try (OutputStream out = Files.newOutputStream(archive)) {
+            for (String each = lines.readLine(); each != null; each = lines.readLine()) {
+                out.write(Base64.getDecoder().decode(each));
+            }
+        }
+        return new ConfigVersions.Stored(
+                header.version(),
+                header.nodes(),
+                UsedVariables.parse(header.variables()),
+                new Delivery.Content(header.id(), archive, header.key(), false));
+    }
+
+    private Request request(Operation<?> operation) {
+        var arguments = operation.arguments().with(Common.MODULE, module);
+        return Request.of(MissedConfigurations.USER, arguments.words().toArray(String[]::new));
+    }
+
+    private CommandFailed refusal(String reply) {
+        return new CommandFailed(Problem.Code.FAILED, node + " says").because(reply);
+    }
+
+    /** Opens a session that is closed after the timeout. */
+    private NodeSession open() throws CommandFailed {
+        NodeSession session = sessions.open(node);
+        CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .execute(
+                        () -> {
+                            try {
+                                session.close();
+                            } catch (IOException e) {
+                                LOG.log(System.Logger.Level.DEBUG, "closing: {0}", e.getMessage());
+                            }
+                        });
+        return session;
+    }
+
+    private static String line(BufferedReader lines) throws IOException {
+        String line = lines.readLine();
+        if (line == null) {
+            throw new IOException("the answer ends too early");
+        }
+        return line;
+    }
+
+    private static void write(OutputStream out, Output output) {
+        try {
+            out.write(output.bytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

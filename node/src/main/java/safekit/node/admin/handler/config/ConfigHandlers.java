@@ -1,0 +1,72 @@
+package safekit.node.admin.handler.config;
+
+import java.io.IOException;
+import safekit.api.CommandFailed;
+import safekit.api.catalog.ModuleOperations;
+import safekit.api.config.ConfigCheck;
+import safekit.core.config.module.ModuleConfig;
+import safekit.node.admin.configure.ConfigRequest;
+import safekit.node.admin.configure.Configurator;
+import safekit.node.admin.configure.Installer;
+import safekit.node.admin.delivery.DeliveryReceiver;
+import safekit.node.admin.install.Configuration;
+import safekit.node.admin.install.History;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Handlers;
+import safekit.node.home.Home;
+
+/** Applies, checks, compares and restores the configurations of this node's modules. */
+public record ConfigHandlers(
+        Home home, Configurator configurator, Installer installer, DeliveryReceiver deliveries) {
+
+    public void register(Handlers handlers) {
+        var modules = new Modules(home);
+        var configuration = new Configuration(home, modules);
+        var history = new History(home);
+        handlers.addAction(ModuleOperations.CONFIG, this::configure);
+        handlers.addAction(ModuleOperations.DECONFIG, this::deconfigure);
+        handlers.addAction(ModuleOperations.CONFRESTORE, this::restore);
+        handlers.add(ModuleOperations.CONFCHECK, this::check);
+        handlers.add(ModuleOperations.CONFINFO, call -> configuration.confinfo(call.module()));
+        handlers.add(
+                ModuleOperations.CONFHISTORY,
+                call -> history.list(modules.required(call.module())));
+        handlers.add(
+                ModuleOperations.CONFDIFF,
+                call ->
+                        history.difference(
+                                modules.required(call.module()), call.find(ModuleOperations.DATE)));
+    }
+
+    private void configure(Call call) throws IOException, CommandFailed {
+        String module = call.module();
+        String peer = call.find(ModuleOperations.PEER);
+        deliveries.beforeLocalChange(module);
+        configurator.configure(
+                ConfigRequest.local(module, call.author(), call.environment(), peer), call);
+        deliveries.afterLocalChange(module);
+    }
+
+    private void deconfigure(Call call) throws IOException, CommandFailed {
+        deliveries.beforeLocalChange(call.module());
+        configurator.deconfigure(call.module(), call);
+        deliveries.afterLocalChange(call.module());
+    }
+
+    private void restore(Call call) throws IOException, CommandFailed {
+        deliveries.beforeLocalChange(call.module());
+        installer.restore(call.module(), call.get(ModuleOperations.DATE), call.author(), call);
+    }
+
+    private ConfigCheck check(Call call) throws IOException, CommandFailed {
+        String module = call.module();
+        ModuleConfig next = configurator.check(module, call.environment(), call);
+        try {
+            configurator.requireApplicable(module, next, call);
+            return new ConfigCheck(module, null);
+        } catch (CommandFailed refused) {
+            return new ConfigCheck(module, refused.problem());
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package safekit.node.admin.handler.config;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.Problem;
+import safekit.api.catalog.ModuleOperations;
+import safekit.api.config.InstalledModule;
+import safekit.api.config.ModuleIdList;
+import safekit.api.config.ModuleNames;
+import safekit.api.config.Ports;
+import safekit.core.config.module.ModuleConfig;
+import safekit.node.admin.configure.Installer;
+import safekit.node.admin.delivery.DeliveryReceiver;
+import safekit.node.admin.install.Configuration;
+import safekit.node.admin.install.Installation;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.install.PortList;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Handlers;
+import safekit.node.cluster.Cluster;
+import safekit.node.cluster.ClusterCommands;
+import safekit.node.home.ModuleHome;
+
+/** Installs, lists and removes modules, and manages their keys. */
+public record InstallHandlers(
+        Modules modules,
+        ClusterCommands cluster,
+        Installer installer,
+        DeliveryReceiver deliveries) {
+    private static final int DEFAULT_CLUSTER_PORT = 4800;
+
+    public void register(Handlers handlers) {
+        handlers.add(ModuleOperations.INSTALL, this::install);
+        handlers.addAction(ModuleOperations.UNINSTALL, this::uninstall);
+        handlers.addAction(
+                ModuleOperations.GENKEY, call -> installer.generateKey(call.module(), call));
+        handlers.addAction(
+                ModuleOperations.DELKEY, call -> installer.deleteKey(call.module(), call));
+        handlers.add(
+                ModuleOperations.LIST,
+                _ -> new ModuleNames(List.copyOf(modules.installed().keySet())));
+        handlers.add(ModuleOperations.LISTID, _ -> ids());
+        handlers.add(ModuleOperations.GETPORTS, this::ports);
+    }
+
+    private InstalledModule install(Call call) throws IOException, CommandFailed {
+        Integer id = call.find(ModuleOperations.NEW_ID);
+        if (id != null && id == 0) {
+            throw new CommandFailed(Problem.Code.INVALID_ARGUMENT, "a module id is at least 1");
+        }
+        deliveries.beforeLocalChange(call.module());
+        return installer.install(
+                call.module(),
+                call.find(ModuleOperations.ARCHIVE),
+                id == null ? 0 : id,
+                call.has(ModuleOperations.REINSTALL),
+                call);
+    }
+
+    private void uninstall(Call call) throws IOException, CommandFailed {
+        deliveries.beforeLocalChange(call.module());
+        installer.uninstall(call.module(), call.has(ModuleOperations.DISCARD), call);
+        deliveries.afterLocalChange(call.module());
+    }
+
+    private ModuleIdList ids() throws IOException {
+        return new ModuleIdList(
+                modules.installed().entrySet().stream()
+                        .map(each -> new ModuleIdList.Entry(each.getKey(), each.getValue()))
+                        .toList());
+    }
+
+    private Ports ports(Call call) throws IOException, CommandFailed {
+        String name = call.find(Common.OPTIONAL_MODULE);
+        int id = call.has(ModuleOperations.ID) ? call.get(ModuleOperations.ID) : 0;
+        if (name == null) {
+            for (Map.Entry<String, Integer> entry : modules.installed().entrySet()) {
+                name = entry.getValue() == id ? entry.getKey() : name;
+            }
+        }
+        ModuleConfig config = null;
+        if (name != null) {
+            ModuleHome module = modules.required(name);
+            id = modules.id(module);
+            config = modules.active(name);
+            if (config == null) {
+                config = Configuration.readable(module, call.environment());
+            }
+        }
+        if (id < 1 || id > Installation.LARGEST_ID) {
+            throw new CommandFailed(
+                    Problem.Code.INVALID_ARGUMENT,
+                    "a module id is between 1 and " + Installation.LARGEST_ID);
+        }
+        Cluster applied = cluster.current();
+        return PortList.of(
+                applied == null ? DEFAULT_CLUSTER_PORT : applied.config().port(), id, config);
+    }
+}
