@@ -15,4 +15,5 @@ module safekit.api {
     exports safekit.api.config;
     exports safekit.api.job;
     exports safekit.api.replication;
+    exports safekit.api.event;
 }

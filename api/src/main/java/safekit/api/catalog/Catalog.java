@@ -13,6 +13,7 @@ public final class Catalog {
 
     static {
         add(MonitoringOperations.SUBJECT);
+        add(EventOperations.SUBJECT);
         add(ControlOperations.SUBJECT);
         add(JobOperations.SUBJECT);
         add(MaintenanceOperations.SUBJECT);

@@ -2,13 +2,14 @@ package safekit.bench.run;
 
 import java.time.Duration;
 import safekit.bench.cost.Commands;
+import safekit.bench.cost.EventDelay;
 import safekit.bench.cost.Idleness;
 import safekit.bench.cost.Memory;
 import safekit.bench.figures.Report;
 import safekit.lab.product.NotesModule;
 import safekit.lab.product.Pair;
 
-/** Measures what the processes use while nothing happens, and how long a command takes. */
+/** Measures what the processes use while nothing happens, and how long commands and events take. */
 final class FootprintArea implements PairArea {
     private static final Duration USUAL = Duration.ofSeconds(30);
 
@@ -38,5 +39,6 @@ final class FootprintArea implements PairArea {
         Commands.measure(report, pair.node1(), size.launches());
         memory.samplePaired(pair.node1(), pair.node2());
         memory.report(report);
+        EventDelay.measure(report, pair, size.launches());
     }
 }

@@ -109,7 +109,7 @@ final class Daemon implements AutoCloseable {
     private final ConfigParts configParts;
     private final Commands commands;
     private final Handlers handlers = new Handlers();
-    private final Jobs jobs = new Jobs(_ -> {});
+    private final Jobs jobs;
     private final Dispatcher dispatcher;
 
     /** Runs a request from another node, or a step of a cluster-wide operation, on this node. */
@@ -122,6 +122,7 @@ final class Daemon implements AutoCloseable {
     private final ProblemBoard problems = new ProblemBoard();
     private final MaintenanceKeeper maintenance;
     private final HealthParts health;
+    private final EventParts events;
     private final BootMark bootMark;
     private final BootStarts bootStarts;
     private final VolumeWatch volumes;
@@ -180,6 +181,8 @@ final class Daemon implements AutoCloseable {
                                 supervisor.settings().sight(),
                                 this::heardOfNodes,
                                 home.safe().resolve("modules").toString()));
+        this.events = EventParts.of(home, supervisor.settings().sight(), members);
+        this.jobs = new Jobs(events.bus()::publish);
         this.cluster = new ClusterCommands(new ClusterFiles(home.cluster()), this::clusterChanged);
         this.pairs = new MirrorPairs(home, modules, cluster, members, this::pairsChanged);
         this.maintenance = new MaintenanceKeeper(home, modules, supervisor, members, problems);
@@ -251,6 +254,7 @@ final class Daemon implements AutoCloseable {
     private void register(Records records, KnownNodes nodes) {
         problems.addSource("the command log", records::problems);
         new JobHandlers(jobs).register(handlers);
+        events.register(handlers, modules, cluster, nodes, new NodeQuery(home, cluster, here));
         new ProcessVerbs(home).register(commands);
         new FarmVerbs(modules, supervisor).register(commands);
         new AddressVerbs(modules, supervisor).register(commands);
@@ -283,6 +287,7 @@ final class Daemon implements AutoCloseable {
         boolean boot = bootMark.isNewBoot();
         supervisor.adopt(boot);
         adopted = true;
+        events.start();
         publish();
         bootStarts.note(boot, bootMark.exists());
         maintenance.start(bootStarts, boot);
@@ -356,6 +361,7 @@ final class Daemon implements AutoCloseable {
     private void clusterChanged(@Nullable Cluster applied) throws IOException {
         members.apply(applied);
         orders.apply(applied);
+        events.peers().clusterChanged(applied);
         if (applied != null) {
             publish();
         }
@@ -373,6 +379,7 @@ final class Daemon implements AutoCloseable {
     private void heardOfNodes() {
         pairs.heard();
         configParts.missed().heard();
+        events.peers().membersChanged();
         maintenance.wake();
     }
 
@@ -416,6 +423,7 @@ final class Daemon implements AutoCloseable {
     }
 
     private void publish() {
+        events.modules().modulesChanged();
         try {
             if (cluster.current() != null) {
                 pairs.update();
@@ -460,6 +468,7 @@ final class Daemon implements AutoCloseable {
         supervisor.close();
         maintenance.close();
         problems.close();
+        events.close();
         orders.close();
         members.close();
     }

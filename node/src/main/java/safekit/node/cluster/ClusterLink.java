@@ -261,6 +261,7 @@ final class ClusterLink implements Conversation.Listener, TableExchange.Sender {
         if (living != alive) {
             alive = living;
             others = exchange.others();
+            here.seen();
         }
     }
 

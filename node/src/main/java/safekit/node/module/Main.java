@@ -28,6 +28,7 @@ import safekit.node.store.ExitCode;
 import safekit.node.store.Incarnations;
 import safekit.node.store.ModuleLog;
 import safekit.node.store.SqliteLibrary;
+import safekit.node.store.StoreListeners;
 
 /**
  * The program that runs one module. safeadmin starts it with the arguments {@code SAFE SAFEVAR AM
@@ -39,6 +40,7 @@ public final class Main {
     private static final int USAGE = 2;
     private static final int BROKEN = 70;
     private static final long LAST_WORDS_MILLIS = 500;
+    private static final long LAST_EVENTS_AFTER_BUG_MILLIS = 50;
 
     private Main() {}
 
@@ -71,11 +73,14 @@ public final class Main {
             }
             LeftScript.endAll(home);
             SqliteLibrary.prepare(home.userVar().resolve("native"));
+            var feed = new ModuleFeed();
+            var _ = StoreListeners.add(home.userVar(), feed.listener());
             var journal = new Journal(new ModuleLog(home.log()));
             Thread.setDefaultUncaughtExceptionHandler(
-                    (thread, bug) -> lastWords(journal, thread, bug));
-            int code = run(arguments, journal, errors);
+                    (thread, bug) -> lastWords(journal, feed, thread, bug));
+            int code = run(arguments, journal, feed, errors);
             tellEnd(home, incarnation, code, errors);
+            feed.finish(LAST_WORDS_MILLIS);
             System.exit(code);
         }
     }
@@ -92,7 +97,8 @@ public final class Main {
         }
     }
 
-    private static int run(ModuleStart arguments, Journal journal, PrintStream errors)
+    private static int run(
+            ModuleStart arguments, Journal journal, ModuleFeed feed, PrintStream errors)
             throws IOException, InterruptedException {
         ModuleHome home = arguments.module();
         ModuleProcess module;
@@ -101,6 +107,7 @@ public final class Main {
                     WaitingStart.await(
                             home,
                             journal,
+                            feed,
                             () ->
                                     ActiveCluster.check(
                                             home, arguments.moduleId(), arguments.nodeName()),
@@ -120,7 +127,7 @@ public final class Main {
                         arguments.reservedNanos(),
                         arguments.failover(),
                         arguments.order()));
-        var socket = ModuleSocket.open(home.socket(), new Requests(module)::answer);
+        var socket = ModuleSocket.open(home.socket(), feed, new Requests(module)::answer);
         int code = module.awaitEnd(Long.MAX_VALUE);
         socket.close();
         module.close();
@@ -190,7 +197,7 @@ public final class Main {
      * Writes a bug to the log and ends the process at once, because nothing in it can be relied on
      * any more.
      */
-    private static void lastWords(Journal journal, Thread thread, Throwable bug) {
+    private static void lastWords(Journal journal, ModuleFeed feed, Thread thread, Throwable bug) {
         try {
             var trace = new java.io.StringWriter();
             bug.printStackTrace(new java.io.PrintWriter(trace, true));
@@ -198,6 +205,7 @@ public final class Main {
             journal.lastWords(
                     "Internal error in thread " + thread.getName() + ": " + trace,
                     LAST_WORDS_MILLIS);
+            feed.finish(LAST_EVENTS_AFTER_BUG_MILLIS);
         } finally {
             Runtime.getRuntime().halt(BROKEN);
         }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Function;
 import safekit.core.local.LocalMessage.Output;
 import safekit.node.local.LocalServer;
+import safekit.node.order.WatchWords;
 
 /** The socket on which a module answers safeadmin: SAFEUSERVAR/module.sock, for root only. */
 final class ModuleSocket {
@@ -14,13 +15,19 @@ final class ModuleSocket {
     /**
      * Begins to answer.
      *
-     * @param requests answers a request, which is a list of words
+     * @param feed answers the request {@code watch}
+     * @param requests answers any other request, which is a list of words
      */
-    static LocalServer open(Path file, Function<List<String>, Requests.Answer> requests)
+    static LocalServer open(
+            Path file, ModuleFeed feed, Function<List<String>, Requests.Answer> requests)
             throws IOException {
         return LocalServer.openForRoot(
                 file,
                 (request, caller) -> {
+                    if (WatchWords.isWatch(request.arguments())) {
+                        feed.watch(request.arguments(), caller);
+                        return 0;
+                    }
                     Requests.Answer answer = requests.apply(request.arguments());
                     if (!answer.text().isEmpty()) {
                         caller.pass(Output.of(answer.stream(), answer.text()));

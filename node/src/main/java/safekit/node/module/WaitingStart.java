@@ -53,13 +53,13 @@ final class WaitingStart {
 
     /** Begins the module as soon as it can. Returns null when it was stopped before. */
     static @Nullable ModuleProcess await(
-            ModuleHome home, Journal journal, Check check, Beginning beginning)
+            ModuleHome home, Journal journal, ModuleFeed feed, Check check, Beginning beginning)
             throws IOException, InterruptedException {
         while (true) {
             try {
                 return beginning.begin();
             } catch (NotYet obstacle) {
-                if (!passes(home, journal, check, obstacle)) {
+                if (!passes(home, journal, feed, check, obstacle)) {
                     return null;
                 }
             }
@@ -67,14 +67,15 @@ final class WaitingStart {
     }
 
     /** Waits until the module can begin. Returns false when it was stopped. */
-    private static boolean passes(ModuleHome home, Journal journal, Check check, NotYet obstacle)
+    private static boolean passes(
+            ModuleHome home, Journal journal, ModuleFeed feed, Check check, NotYet obstacle)
             throws IOException, InterruptedException {
         try (var store = new ResourceStore(home.resources())) {
             store.clear();
             var waiting = new WaitingStart(journal, store);
             waiting.shows(WAIT);
             waiting.tell(obstacle);
-            try (var _ = ModuleSocket.open(home.socket(), waiting::answer)) {
+            try (var _ = ModuleSocket.open(home.socket(), feed, waiting::answer)) {
                 boolean passes = waiting.passes(check);
                 if (!passes) {
                     waiting.shows(STOP);

@@ -17,7 +17,8 @@
  *       TaskRunner}: the steps of a transition; {@code Orders}: commands on their way to it
  *   <li>{@code ScriptWindows}: when checkers and process monitoring are active ({@code
  *       safekit.node.module.check}, {@code safekit.node.errd})
- *   <li>{@code ModuleSocket}, {@code Requests}, {@code MirrorRequests}: what safeadmin asks
+ *   <li>{@code ModuleSocket}, {@code Requests}, {@code MirrorRequests}: what safeadmin asks; {@code
+ *       ModuleFeed}: the events that it watches
  * </ul>
  *
  * <p>It uses {@code safekit.node.setup} (what the configuration says), {@code safekit.node.script},

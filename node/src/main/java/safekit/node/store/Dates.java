@@ -19,11 +19,18 @@ public final class Dates {
         return now.getEpochSecond() * MICROS + now.getNano() / 1000;
     }
 
+    /** The present time, with the precision of the databases. */
+    public static Instant now() {
+        return instant(nowMicros());
+    }
+
+    public static Instant instant(long micros) {
+        return Instant.ofEpochSecond(
+                Math.floorDiv(micros, MICROS), 1000 * Math.floorMod(micros, MICROS));
+    }
+
     public static LocalTimestamp local(long micros) {
-        Instant instant =
-                Instant.ofEpochSecond(
-                        Math.floorDiv(micros, MICROS), 1000 * Math.floorMod(micros, MICROS));
-        ZonedDateTime time = instant.atZone(ZoneId.systemDefault());
+        ZonedDateTime time = instant(micros).atZone(ZoneId.systemDefault());
         return new LocalTimestamp(
                 time.getYear(),
                 time.getMonthValue(),

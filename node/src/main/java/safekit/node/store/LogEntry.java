@@ -14,4 +14,9 @@ public record LogEntry(long id, long dateMicros, LogLine line, long cause) {
     public String print() {
         return line.print(Dates.local(dateMicros));
     }
+
+    /** The state that a line {@code Local state PRIM Ready} reports. */
+    public String state() {
+        return line.text().replaceFirst("^Local state ", "");
+    }
 }

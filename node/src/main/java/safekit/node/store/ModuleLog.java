@@ -8,6 +8,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import safekit.core.message.Level;
 import safekit.core.message.LogLine;
 import safekit.core.message.Message;
@@ -28,6 +32,7 @@ public final class ModuleLog implements AutoCloseable {
     /** At most so many lines about the other node's state are read for one transition. */
     private static final int MOST_REMOTE = 50;
 
+    private final Path file;
     private final Database database;
     private final SystemJournal journal;
 
@@ -43,8 +48,26 @@ public final class ModuleLog implements AutoCloseable {
         public static final Transition NONE = new Transition(0, List.of(), List.of());
     }
 
+    /**
+     * Selects lines of a log.
+     *
+     * @param before only lines with smaller ids
+     * @param after only lines with greater ids; when set, the oldest such lines are selected rather
+     *     than the newest
+     * @param text only lines that contain it, ignoring the case of ASCII letters
+     * @param key only lines of this message
+     */
+    public record Selection(
+            @Nullable Long before,
+            @Nullable Long after,
+            int limit,
+            Set<Level> levels,
+            String text,
+            @Nullable Integer key) {}
+
     /** Opens the log for writing. When the file cannot be written, lines are lost. */
     public ModuleLog(Path file) {
+        this.file = file;
         journal = SystemJournal.of(FileTree.parent(file).getFileName().toString());
         database =
                 Database.open(
@@ -64,6 +87,7 @@ public final class ModuleLog implements AutoCloseable {
         long date = Dates.nowMicros();
         database.offer(connection -> insert(connection, date, line, cause));
         journal.write(line, cause);
+        StoreListeners.report(file, (to, module) -> to.logged(module, date, line, cause));
     }
 
     /** Waits until all lines that were written before are in the file. */
@@ -105,6 +129,28 @@ public final class ModuleLog implements AutoCloseable {
         return query(file, text, id);
     }
 
+    /** The selected lines, newest first. */
+    public static List<LogEntry> select(Path file, Selection selection) throws SQLException {
+        String levels = selection.levels().stream().map(Level::name).collect(Collectors.joining());
+        String text =
+                """
+                SELECT %s FROM log WHERE id < ?1 AND id > ?2 AND instr(?3, level) > 0
+                AND instr(lower(text), lower(?4)) > 0 AND (?5 < 0 OR key = ?5)
+                ORDER BY id %s LIMIT ?6"""
+                        .formatted(COLUMNS, selection.after() == null ? "DESC" : "ASC");
+        List<LogEntry> entries =
+                query(
+                        file,
+                        text,
+                        Objects.requireNonNullElse(selection.before(), Long.MAX_VALUE),
+                        Objects.requireNonNullElse(selection.after(), 0L),
+                        levels,
+                        selection.text(),
+                        Objects.requireNonNullElse(selection.key(), -1),
+                        selection.limit());
+        return selection.after() == null ? entries : entries.reversed();
+    }
+
     /**
      * The last transition that began before a date, by its last state before that date.
      *
@@ -142,11 +188,14 @@ public final class ModuleLog implements AutoCloseable {
         }
     }
 
-    private static List<LogEntry> query(Path file, String text, long number) throws SQLException {
+    private static List<LogEntry> query(Path file, String text, Object... parameters)
+            throws SQLException {
         var entries = new ArrayList<LogEntry>();
         try (Connection connection = Database.read(file);
                 PreparedStatement statement = connection.prepareStatement(text)) {
-            statement.setLong(1, number);
+            for (int i = 0; i < parameters.length; i++) {
+                statement.setObject(i + 1, parameters[i]);
+            }
             try (ResultSet rows = statement.executeQuery()) {
                 while (rows.next()) {
                     entries.add(entry(rows));

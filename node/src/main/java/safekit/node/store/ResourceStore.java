@@ -23,6 +23,7 @@ public final class ResourceStore implements AutoCloseable {
                             + " setter TEXT NOT NULL)",
                     "CREATE INDEX IF NOT EXISTS history_name ON history(name, id)");
 
+    private final Path file;
     private final Database database;
 
     /**
@@ -33,8 +34,12 @@ public final class ResourceStore implements AutoCloseable {
      */
     public record Assignment(String name, String value, long dateMicros, String by) {}
 
+    /** An assignment in the history; the ids grow from one to the next. */
+    public record HistoryEntry(long id, Assignment assignment) {}
+
     /** Opens the store for writing. When the file cannot be written, values are lost. */
     public ResourceStore(Path file) {
+        this.file = file;
         database =
                 Database.open(
                         file,
@@ -50,6 +55,7 @@ public final class ResourceStore implements AutoCloseable {
                     insert(connection, "INSERT OR REPLACE INTO resource", assignment);
                     insert(connection, "INSERT INTO history", assignment);
                 });
+        StoreListeners.report(file, (to, module) -> to.assigned(module, assignment));
     }
 
     /** Removes the resources of the previous run; their history stays. */
@@ -61,6 +67,7 @@ public final class ResourceStore implements AutoCloseable {
                         statement.executeUpdate();
                     }
                 });
+        StoreListeners.report(file, StoreListener::cleared);
     }
 
     /** Removes a resource; its history stays. */
@@ -73,6 +80,7 @@ public final class ResourceStore implements AutoCloseable {
                         statement.executeUpdate();
                     }
                 });
+        StoreListeners.report(file, (to, module) -> to.removed(module, name));
     }
 
     /** Waits until all values that were put before are in the file. */
@@ -106,6 +114,36 @@ public final class ResourceStore implements AutoCloseable {
                 name);
     }
 
+    /**
+     * The newest values of one resource with ids below {@code before}, newest first.
+     *
+     * @param by only those that this component assigned; empty for all
+     */
+    public static List<HistoryEntry> history(
+            Path file, String name, String by, long before, int limit) throws SQLException {
+        String text =
+                "SELECT name, value, date, setter, id FROM history WHERE name = ?1"
+                        + " AND (?2 = '' OR setter = ?2) AND id < ?3 ORDER BY id DESC LIMIT ?4";
+        var entries = new ArrayList<HistoryEntry>();
+        try (Connection connection = Database.read(file);
+                PreparedStatement statement = connection.prepareStatement(text)) {
+            statement.setString(1, name);
+            statement.setString(2, by);
+            statement.setLong(3, before);
+            statement.setInt(4, limit);
+            try (ResultSet rows = statement.executeQuery()) {
+                while (rows.next()) {
+                    entries.add(new HistoryEntry(rows.getLong(5), assignment(rows)));
+                }
+            }
+        }
+        return entries;
+    }
+
+    private static Assignment assignment(ResultSet row) throws SQLException {
+        return new Assignment(row.getString(1), row.getString(2), row.getLong(3), row.getString(4));
+    }
+
     private static void insert(Connection connection, String into, Assignment assignment)
             throws SQLException {
         try (PreparedStatement statement =
@@ -127,12 +165,7 @@ public final class ResourceStore implements AutoCloseable {
             statement.setString(1, parameter);
             try (ResultSet rows = statement.executeQuery()) {
                 while (rows.next()) {
-                    all.add(
-                            new Assignment(
-                                    rows.getString(1),
-                                    rows.getString(2),
-                                    rows.getLong(3),
-                                    rows.getString(4)));
+                    all.add(assignment(rows));
                 }
             }
         }

@@ -20,12 +20,14 @@ class ModuleSocketTest {
     @Test
     void a_connection_is_answered_until_another_socket_opens() throws IOException {
         Path file = directory.resolve("socket");
-        var waiting = ModuleSocket.open(file, _ -> Requests.Answer.ok("waits\n"));
+        var waiting = ModuleSocket.open(file, new ModuleFeed(), _ -> Requests.Answer.ok("waits\n"));
         try (var connection = LocalConnection.to(file)) {
             assertThat(ask(connection)).isEqualTo("waits\n");
             waiting.close();
             assertThat(ask(connection)).isEqualTo("waits\n");
-            try (var _ = ModuleSocket.open(file, _ -> Requests.Answer.ok("runs\n"));
+            try (var _ =
+                            ModuleSocket.open(
+                                    file, new ModuleFeed(), _ -> Requests.Answer.ok("runs\n"));
                     var next = LocalConnection.to(file)) {
                 assertThatThrownBy(() -> ask(connection)).isInstanceOf(IOException.class);
                 assertThat(ask(next)).isEqualTo("runs\n");

@@ -24,11 +24,14 @@ import safekit.node.local.RequestLoop;
 final class LinkServer implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(LinkServer.class.getName());
 
+    /** So many callers may be waiting to authenticate. */
+    private static final int MAX_PENDING = 64;
+
     /**
-     * So many authenticated callers are served at the same time; others are turned away. As many
-     * may be waiting to authenticate.
+     * So many authenticated callers are served at the same time; others are turned away. That is 64
+     * for commands, plus the event stream of each node of the largest cluster.
      */
-    private static final int MOST = 64;
+    private static final int MAX_SERVED = 128;
 
     /**
      * How long a caller has to authenticate. One of an earlier release does that with its first
@@ -42,8 +45,8 @@ final class LinkServer implements AutoCloseable {
     private final InetSocketAddress address;
     private final ClusterKey key;
     private final Answer.Handler handler;
-    private final Semaphore free = new Semaphore(MOST);
-    private final PendingCallers pending = new PendingCallers(MOST);
+    private final Semaphore free = new Semaphore(MAX_SERVED);
+    private final PendingCallers pending = new PendingCallers(MAX_PENDING);
     private final Duration toAuthenticate;
     private volatile boolean closed;
     private final ServerSocketChannel listener;

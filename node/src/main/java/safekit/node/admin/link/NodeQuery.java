@@ -8,9 +8,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import safekit.api.CommandFailed;
 import safekit.core.local.LocalMessage.Request;
+import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.home.Home;
 import safekit.node.local.Answer;
+import safekit.node.local.MessageChannel;
 
 /** Runs a read-only command on one node of the cluster and returns its output. Thread-safe. */
 public final class NodeQuery {
@@ -54,6 +56,12 @@ public final class NodeQuery {
             }
         }
         return out.toString(StandardCharsets.UTF_8);
+    }
+
+    /** Connects to the safeadmin of another node, for a request whose answer has no end. */
+    public static MessageChannel connect(Home home, Cluster cluster, String node)
+            throws CommandFailed {
+        return new OtherNodes(home, cluster).connect(node);
     }
 
     private NodeSession open(String node) throws CommandFailed {

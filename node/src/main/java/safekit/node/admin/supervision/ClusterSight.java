@@ -40,6 +40,7 @@ public final class ClusterSight {
     private volatile Function<String, List<String>> words = _ -> List.of("up");
 
     private volatile Runnable moved = () -> {};
+    private volatile ProcessListener listener = new ProcessListener() {};
 
     /** The processes that have stopped answering. */
     private final Map<String, Silence> silent = new ConcurrentHashMap<>();
@@ -62,6 +63,10 @@ public final class ClusterSight {
         moved = whenMoved;
     }
 
+    public void setListener(ProcessListener next) {
+        listener = next;
+    }
+
     /**
      * What the process of this module is told: {@code up} when another node lives, else {@code
      * down}. When a cluster is applied, its id in hexadecimal digits follows, and the names of its
@@ -75,12 +80,17 @@ public final class ClusterSight {
     void begins(String module, Thread by) {
         processes.put(module, new Told(by, UNKNOWN));
         refusals.remove(module);
+        listener.started(module);
     }
 
     /** Takes an answer of the module's process. */
     void answered(String module, String answer) {
         String[] lines = answer.replaceFirst("\n$", "").split("\n", 2);
-        for (String word : lines[0].split(" ", -1)) {
+        String[] first = lines[0].split(" ", -1);
+        if (first.length >= 3) {
+            listener.answered(module, first[1] + " " + first[2]);
+        }
+        for (String word : first) {
             if (word.startsWith(CLUSTER)) {
                 reaches(module, word.substring(CLUSTER.length()));
             }
@@ -100,6 +110,9 @@ public final class ClusterSight {
      */
     void isSilent(String module, long sinceNanos, boolean killed) {
         silent.put(module, new Silence(sinceNanos, killed));
+        if (killed) {
+            listener.ended(module);
+        }
         moved.run();
     }
 
@@ -170,6 +183,7 @@ public final class ClusterSight {
         processes.remove(module);
         conditions.remove(module);
         silent.remove(module);
+        listener.ended(module);
         moved.run();
     }
 
@@ -183,6 +197,14 @@ public final class ClusterSight {
                     }
                 });
         return names;
+    }
+
+    /** Asks the module's process for its condition now, instead of at the next life check. */
+    public void askNow(String module) {
+        Told told = processes.get(module);
+        if (told != null) {
+            LockSupport.unpark(told.by());
+        }
     }
 
     /** Wakes the threads, because there is something new to tell. */

@@ -1,0 +1,125 @@
+package safekit.node.admin.event;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import safekit.api.event.Event;
+import safekit.api.job.JobSummary;
+import safekit.node.event.EventBuffer;
+import safekit.node.event.Subscription;
+import safekit.node.store.Dates;
+
+/**
+ * The events of all nodes, as a snapshot followed by numbered events. A subscriber runs on its own
+ * thread and delays nobody; one that falls too far behind gets a new snapshot. Thread-safe.
+ */
+public final class EventBus implements AutoCloseable {
+    /** How many events a subscriber can lag, or resume after. */
+    static final int CAPACITY = 8192;
+
+    private static final long MAX_CHARACTERS = 4 << 20;
+
+    /** A subscriber that has gone is noticed with the next event, or else after this time. */
+    private static final Duration IDLE = Duration.ofSeconds(30);
+
+    private final EventBuffer buffer = new EventBuffer(CAPACITY, MAX_CHARACTERS);
+    private final CountDownLatch opened = new CountDownLatch(1);
+    private final AtomicLong clusterChanges = new AtomicLong();
+    private volatile String ownNode = EventBuffer.LOCAL;
+
+    public EventBus() {
+        buffer.publish(Event.ofNode(Dates.now(), EventBuffer.LOCAL, Event.CONNECTED, null));
+    }
+
+    /** Publishes that a job of this node has begun or ended. Running jobs are in snapshots. */
+    public void publish(JobSummary job) {
+        buffer.publish(
+                Event.ofJob(
+                        Dates.now(),
+                        EventBuffer.LOCAL,
+                        job.module().isEmpty() ? null : job.module(),
+                        job.id(),
+                        job.operation(),
+                        job.state().name()));
+    }
+
+    /**
+     * Passes the events of all nodes to the sink, until the subscriber cancels or safeadmin ends.
+     *
+     * @param after the last id that the subscriber has seen; null to begin with a snapshot
+     */
+    public void follow(
+            @Nullable String after,
+            Predicate<Event> filter,
+            BooleanSupplier cancelled,
+            Consumer<Event> sink) {
+        stream(
+                buffer.subscribe(after, filter),
+                cancelled,
+                event -> sink.accept(isLocal(event) ? event.withNode(ownNode) : event));
+    }
+
+    /**
+     * Passes the events of this node to another node. This also ends when the cluster changes,
+     * because the other node may no longer have the key.
+     */
+    public void followLocal(
+            @Nullable String after, BooleanSupplier cancelled, Consumer<Event> sink) {
+        long changes = clusterChanges.get();
+        stream(
+                buffer.subscribe(after, event -> isLocal(event) && event.type() != Event.Type.NODE),
+                () -> cancelled.getAsBoolean() || clusterChanges.get() != changes,
+                sink);
+    }
+
+    private void stream(
+            Subscription subscription, BooleanSupplier cancelled, Consumer<Event> sink) {
+        try {
+            opened.await();
+            List<Event> events = subscription.next(IDLE);
+            while (events != null && !cancelled.getAsBoolean()) {
+                events.forEach(sink);
+                events = cancelled.getAsBoolean() ? null : subscription.next(IDLE);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Lets subscribers in, because the states of this node's modules are known now. */
+    void open() {
+        opened.countDown();
+    }
+
+    /**
+     * Called when a cluster is applied or removed.
+     *
+     * @param name of this node; empty without a cluster
+     */
+    synchronized void clusterChanged(String name) {
+        clusterChanges.incrementAndGet();
+        if (!name.equals(ownNode)) {
+            ownNode = name;
+            buffer.resetReaders();
+        }
+    }
+
+    EventBuffer buffer() {
+        return buffer;
+    }
+
+    static boolean isLocal(Event event) {
+        return event.node().equals(EventBuffer.LOCAL);
+    }
+
+    @Override
+    public void close() {
+        buffer.close();
+        open();
+    }
+}

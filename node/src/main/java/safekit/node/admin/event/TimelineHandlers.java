@@ -1,0 +1,167 @@
+package safekit.node.admin.event;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.catalog.EventOperations;
+import safekit.api.event.Timeline;
+import safekit.api.event.Timeline.Change;
+import safekit.api.event.Timeline.MissingNode;
+import safekit.core.local.LocalMessage.Request;
+import safekit.core.message.Level;
+import safekit.core.message.Message;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.operation.Json;
+import safekit.node.admin.table.KnownNodes;
+import safekit.node.cluster.Cluster;
+import safekit.node.cluster.ClusterCommands;
+import safekit.node.event.StoreEvents;
+import safekit.node.home.ModuleHome;
+import safekit.node.store.Dates;
+import safekit.node.store.LogEntry;
+import safekit.node.store.ModuleLog;
+import safekit.node.store.ResourceStore;
+
+/** Merges the past states of a module from all its nodes. A node that fails is only reported. */
+public final class TimelineHandlers {
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private final Modules modules;
+    private final ClusterCommands cluster;
+    private final KnownNodes nodes;
+    private final Query query;
+
+    /** Runs a request on another node and returns its output. */
+    @FunctionalInterface
+    public interface Query {
+        String ask(String node, Request request, Duration timeout)
+                throws IOException, CommandFailed;
+    }
+
+    public TimelineHandlers(
+            Modules modules, ClusterCommands cluster, KnownNodes nodes, Query query) {
+        this.modules = modules;
+        this.cluster = cluster;
+        this.nodes = nodes;
+        this.query = query;
+    }
+
+    public void register(Handlers handlers) {
+        handlers.add(EventOperations.TIMELINE, this::allNodes);
+        handlers.add(EventOperations.NODE_TIMELINE, this::thisNode);
+    }
+
+    private Timeline allNodes(Call call) throws IOException, CommandFailed {
+        int limit = HistoryHandlers.limit(call);
+        Timeline own = thisNode(call);
+        Cluster applied = cluster.current();
+        if (applied == null) {
+            return own;
+        }
+        var answers = new LinkedHashMap<String, Future<Timeline>>();
+        for (String node : nodes.of(modules.required(call.module()))) {
+            if (!node.equals(applied.ownNode())) {
+                answers.put(node, ask(node, call, limit));
+            }
+        }
+        var changes = new ArrayList<>(own.changes());
+        var missing = new ArrayList<MissingNode>();
+        boolean more = own.more();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        for (var answer : answers.entrySet()) {
+            try {
+                long left = deadline - System.nanoTime();
+                Timeline other = answer.getValue().get(left, TimeUnit.NANOSECONDS);
+                changes.addAll(other.changes());
+                more |= other.more();
+            } catch (TimeoutException e) {
+                String reason = "it did not answer within %d s".formatted(TIMEOUT.toSeconds());
+                missing.add(new MissingNode(answer.getKey(), reason));
+            } catch (ExecutionException e) {
+                Throwable cause = e.getCause() == null ? e : e.getCause();
+                missing.add(new MissingNode(answer.getKey(), String.valueOf(cause.getMessage())));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IOException("safeadmin is stopping", e);
+            }
+        }
+        return newest(changes, limit, more, missing);
+    }
+
+    private Future<Timeline> ask(String node, Call call, int limit) {
+        Request request =
+                call.request(
+                        EventOperations.NODE_TIMELINE
+                                .arguments()
+                                .with(Common.MODULE, call.module())
+                                .with(EventOperations.LIMIT, limit)
+                                .with(Common.OUTPUT, "json"));
+        var task =
+                new FutureTask<>(
+                        () -> Json.read(Timeline.class, query.ask(node, request, TIMEOUT)));
+        Thread.ofPlatform().daemon().name("timeline of " + node).start(task);
+        return task;
+    }
+
+    /**
+     * The states are read from the log, because frequent resources push them out of the resource
+     * history sooner. Only the stop that safeadmin records after a process died is not in the log.
+     */
+    private Timeline thisNode(Call call) throws IOException, CommandFailed {
+        int limit = HistoryHandlers.limit(call);
+        ModuleHome module = modules.required(call.module());
+        Cluster applied = cluster.current();
+        String node = applied == null ? "" : applied.ownNode();
+        var states =
+                new ModuleLog.Selection(
+                        null,
+                        null,
+                        limit + 1,
+                        EnumSet.allOf(Level.class),
+                        "",
+                        Message.LOCAL_STATE.key());
+        var changes = new ArrayList<Change>();
+        for (LogEntry entry :
+                HistoryHandlers.read(module.log(), f -> ModuleLog.select(f, states))) {
+            Long cause = entry.cause() == 0 ? null : entry.cause();
+            changes.add(
+                    new Change(time(entry.dateMicros()), node, entry.state(), entry.id(), cause));
+        }
+        HistoryHandlers.Query<ResourceStore.HistoryEntry> deaths =
+                file ->
+                        ResourceStore.history(
+                                file, StoreEvents.STATE, "safeadmin", Long.MAX_VALUE, limit + 1);
+        for (var entry : HistoryHandlers.read(module.resources(), deaths)) {
+            ResourceStore.Assignment stop = entry.assignment();
+            changes.add(new Change(time(stop.dateMicros()), node, stop.value(), null, null));
+        }
+        return newest(changes, limit, false, List.of());
+    }
+
+    private static String time(long micros) {
+        return Dates.instant(micros).toString();
+    }
+
+    private static Timeline newest(
+            List<Change> changes, int limit, boolean more, List<MissingNode> missing) {
+        Comparator<Change> byTime = Comparator.comparing(change -> Instant.parse(change.time()));
+        return new Timeline(
+                changes.stream().sorted(byTime.reversed()).limit(limit).toList(),
+                more || changes.size() > limit,
+                missing);
+    }
+}
