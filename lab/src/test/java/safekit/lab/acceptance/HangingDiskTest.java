@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeAll;
@@ -162,13 +163,29 @@ class HangingDiskTest extends OnTwoNodes {
         try (var client = writing()) {
             try (var _ = freezeData(node1);
                     var _ = FrozenDisk.of(node1.host())) {
+                // The command log gets a line for this, which cannot be written.
+                assertThat(node1.safekit("start", "-m", "unknown").exit()).isOne();
                 node2.becomes("ALONE Ready");
                 client.awaitProgress(PROGRESS);
                 for (Node node : pair.nodes()) {
                     reports(node, "the module process on node1 has not answered");
                 }
+                // A thread that waits in a page fault can block its whole process.
+                assertThat(blockedSystemCalls(node1)).isNotEmpty().doesNotContain("-1");
             }
             recovers(client, node2);
         }
+    }
+
+    /** The system calls in which safeadmin's log writers wait; -1 stands for a page fault. */
+    private static List<String> blockedSystemCalls(Node node) {
+        String script =
+                """
+                for task in /proc/%d/task/*; do
+                    if grep -qsF '(store log.db) D' $task/stat; then cut -d' ' -f1 $task/syscall; fi
+                done
+                """
+                        .formatted(node.daemonProcess());
+        return node.sh(script).orThrow().out().lines().toList();
     }
 }

@@ -255,7 +255,18 @@ final class Database implements AutoCloseable {
         }
     }
 
+    /**
+     * Waits in a system call while the file system is frozen. SQLite would wait in a page fault on
+     * its mapped WAL index, where the kernel may hold the lock of the address space: the process
+     * could then start no thread. The directory is touched because closing a descriptor of the file
+     * would release SQLite's locks. If that fails, the write that follows reports the cause.
+     */
+    private void awaitThaw() {
+        boolean _ = FileTree.parent(file).toFile().setLastModified(System.currentTimeMillis());
+    }
+
     private void apply(List<Change> batch) throws SQLException {
+        awaitThaw();
         Connection open = connected();
         open.setAutoCommit(false);
         if (failure != null) {
