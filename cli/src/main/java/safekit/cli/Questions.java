@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import safekit.api.init.InitOutcome;
 import safekit.core.local.LocalMessage.Request;
 import safekit.core.message.CommandText;
 
@@ -21,12 +22,6 @@ import safekit.core.message.CommandText;
  * one is asked for again.
  */
 final class Questions {
-    /**
-     * The exit code by which safeadmin asks a question. Its output is then one line each for the
-     * question's key, its text and the default answer, followed by lines to show before it.
-     */
-    private static final int ASKS = 4;
-
     /** The answer that returns to the previous question. */
     private static final String BACK = "<";
 
@@ -76,7 +71,7 @@ final class Questions {
             step.addAll(made ? List.of("made=on") : List.of());
             int code = new Client(socket).ask(with(request, step), said);
             String text = said.toString(StandardCharsets.UTF_8);
-            if (code != ASKS) {
+            if (code != InitOutcome.ASKS) {
                 System.out.print(text);
                 return code;
             }

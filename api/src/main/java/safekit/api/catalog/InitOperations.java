@@ -1,8 +1,7 @@
 package safekit.api.catalog;
 
-import static safekit.api.Common.OPTIONAL_MODULE;
-
 import java.util.List;
+import safekit.api.Common;
 import safekit.api.Done;
 import safekit.api.Operation;
 import safekit.api.Operation.Group;
@@ -11,42 +10,139 @@ import safekit.api.Operation.Trait;
 import safekit.api.Parameter;
 import safekit.api.Parameter.Suggestions;
 import safekit.api.Role;
+import safekit.api.init.InitOutcome;
+import safekit.api.init.InitQuestions;
+import safekit.api.init.InitVerdict;
+import safekit.api.init.NodeData;
 
 /** The operations that create a module from a template. */
 public final class InitOperations {
     static final Subject SUBJECT = new Subject(Group.MODULES);
 
-    public static final Parameter<String> TEMPLATE =
-            Parameter.path("file").asWord("AM.safe").withDefault("mirror.safe");
-    public static final Parameter<String> NODE =
-            Parameter.text("node").asOption("--node", "address");
-    public static final Parameter<String> CODE = Parameter.text("code").asOption("--code", "code");
-    public static final Parameter<String> PEER =
-            Parameter.text("peer").asOption("--peer", "node").suggesting(Suggestions.NODES);
-    public static final Parameter<String> IP = Parameter.text("ip").asOption("--ip", "address");
-    public static final Parameter<List<String>> DIRECTORIES =
-            Parameter.list("directory").asOption("--directory", "directory...");
-    public static final Parameter<String> SERVICES =
-            Parameter.text("services").asOption("--services", "service,service");
-    public static final Parameter<String> SOURCE =
-            Parameter.text("source").asOption("--source", "node").suggesting(Suggestions.NODES);
-    public static final Parameter<Boolean> YES = Parameter.flag("yes").asOption("--yes");
+    public static final Parameter<String> MODULE =
+            Common.OPTIONAL_MODULE.described("the name of the new module");
+    public static final Parameter<String> FILE =
+            Parameter.path("file")
+                    .asWord("AM.safe")
+                    .described("the template; by default mirror.safe");
 
-    public static final Operation<Done> INIT =
-            SUBJECT.action("init", Role.ADMIN)
+    /** The file name of an installed template, for callers that cannot give a path. */
+    public static final Parameter<String> TEMPLATE =
+            Parameter.name("template").withDefault("mirror.safe");
+
+    public static final Parameter<String> NODE =
+            Parameter.text("node")
+                    .asOption("--node", "address")
+                    .described("without a cluster: the server that has run cluster invite");
+    public static final Parameter<String> CODE =
+            Parameter.text("code")
+                    .asOption("--code", "code")
+                    .described("the code that this server shows");
+    public static final Parameter<String> PEER =
+            Parameter.text("peer")
+                    .asOption("--peer", "node")
+                    .suggesting(Suggestions.NODES)
+                    .described("the other node of a mirror, in a cluster of more than two");
+    public static final Parameter<String> IP =
+            Parameter.text("ip")
+                    .asOption("--ip", "address")
+                    .described("the virtual IP address, which must be unused");
+    public static final Parameter<List<String>> DIRECTORIES =
+            Parameter.list("directory")
+                    .asOption("--directory", "directory...")
+                    .described("a directory to replicate; can be repeated");
+    public static final Parameter<String> SERVICES =
+            Parameter.text("services")
+                    .asOption("--services", "service,service")
+                    .described("the systemd services of the application");
+    public static final Parameter<String> SOURCE =
+            Parameter.text("source")
+                    .asOption("--source", "node")
+                    .suggesting(Suggestions.NODES)
+                    .described(
+                            "the node whose data is kept; by default this one, unless only the other has files");
+    public static final Parameter<Boolean> YES =
+            Parameter.flag("yes")
+                    .asOption("--yes")
+                    .described("ask nothing; all answers must be given as options");
+
+    /** In the dialog, what was typed to confirm. It travels under the same key as {@link #YES}. */
+    public static final Parameter<String> CONFIRMATION = Parameter.anyText("yes");
+
+    /** In the dialog, the key of the question that was answered last. */
+    public static final Parameter<String> ASKED = Parameter.anyText("asked");
+
+    /** In the dialog, the keys of all questions that were asked, separated by commas. */
+    public static final Parameter<String> TYPED = Parameter.anyText("typed");
+
+    /** The dialog will ask for the source node after the module has been created. */
+    public static final Parameter<Boolean> DIALOG = Parameter.flag("dialog");
+
+    /** In the dialog, the module exists now. */
+    public static final Parameter<Boolean> CREATED = Parameter.flag("made");
+
+    public static final Parameter<String> DIRECTORY = Parameter.text("directory");
+
+    /** The directory may be missing, because init will create it on that node. */
+    public static final Parameter<Boolean> MAY_BE_MISSING = Parameter.flag("makes");
+
+    private static final Parameter<?>[] ANSWERS = {
+        MODULE, FILE, TEMPLATE, NODE, CODE, PEER, IP, DIRECTORIES, SERVICES, SOURCE
+    };
+
+    /** With {@link Common#DRY_RUN} it is one step of the command line's dialog. */
+    public static final Operation<InitOutcome> INIT =
+            SUBJECT.action("init", Role.ADMIN, InitOutcome.class)
                     .summary("create a module on all its nodes, and a cluster if there is none")
-                    .with(
-                            OPTIONAL_MODULE,
-                            TEMPLATE,
-                            NODE,
-                            CODE,
-                            PEER,
-                            IP,
-                            DIRECTORIES,
-                            SERVICES,
-                            SOURCE,
-                            YES)
+                    .description(
+                            "It asks for whatever is not given as an option and checks each answer on all nodes. It replaces nothing and starts nothing; at the end it prints the commands that start the module.")
+                    .with(ANSWERS)
+                    .with(YES, Common.DRY_RUN, CONFIRMATION, ASKED, TYPED, DIALOG, CREATED)
                     .is(Trait.EVERYDAY, Trait.THIS_NODE_ONLY, Trait.USES_ENVIRONMENT)
+                    .example("safekit init", "create a mirror by answering questions")
+                    .example(
+                            "safekit init -m db --ip 10.1.0.126 --directory /data --services db --yes",
+                            "the same from a script")
+                    .add();
+
+    public static final Operation<InitQuestions> QUESTIONS =
+            SUBJECT.query("init questions", Role.ADMIN, InitQuestions.class)
+                    .summary("list what init needs to know for a template")
+                    .with(FILE, TEMPLATE)
+                    .is(Trait.THIS_NODE_ONLY)
+                    .example("safekit init questions farm.safe", "see which options a farm needs")
+                    .add();
+
+    public static final Operation<InitVerdict> VERIFY =
+            SUBJECT.query("init verify", Role.ADMIN, InitVerdict.class)
+                    .summary("check answers for init on all nodes, without changing anything")
+                    .description("The exit code is 1 if an answer does not fit or is missing.")
+                    .with(ANSWERS)
+                    .is(Trait.THIS_NODE_ONLY)
+                    .example(
+                            "safekit init verify -m db --ip 10.1.0.126 --directory /data --services db",
+                            "see whether init would accept these answers")
+                    .add();
+
+    public static final Operation<Done> CHECK_HERE =
+            SUBJECT.action("init check", Role.ADMIN)
+                    .summary("fail if an answer does not fit on this node")
+                    .with(MODULE, IP, DIRECTORY, MAY_BE_MISSING, SERVICES)
+                    .is(Trait.PEER, Trait.UNAUDITED)
+                    .add();
+
+    public static final Operation<NodeData> COUNT_DATA =
+            SUBJECT.query("init data", Role.ADMIN, NodeData.class)
+                    .summary("count the files in a module's replicated directories")
+                    .with(Common.MODULE)
+                    .is(Trait.PEER)
+                    .add();
+
+    public static final Operation<Done> CREATE_DIRECTORY =
+            SUBJECT.action("init directory", Role.ADMIN)
+                    .summary("create a directory that will be replicated, unless it exists")
+                    .with(DIRECTORY.required())
+                    .is(Trait.PEER)
                     .add();
 
     private InitOperations() {}

@@ -1,13 +1,6 @@
 package safekit.node.admin;
 
 import java.io.IOException;
-import java.util.List;
-import safekit.api.Arguments;
-import safekit.api.Caller;
-import safekit.api.CommandFailed;
-import safekit.api.Role;
-import safekit.api.catalog.ModuleOperations;
-import safekit.core.local.LocalMessage.Request;
 import safekit.node.admin.configure.Configurator;
 import safekit.node.admin.configure.InstallLock;
 import safekit.node.admin.configure.Installer;
@@ -19,7 +12,6 @@ import safekit.node.admin.handler.config.ConfigHandlers;
 import safekit.node.admin.handler.config.DeliveryHandlers;
 import safekit.node.admin.handler.config.InstallHandlers;
 import safekit.node.admin.install.ConfigVersions;
-import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterMembers;
@@ -56,16 +48,6 @@ final class ConfigParts {
     void recover() throws IOException {
         configurator.recover();
         receiver.recover();
-    }
-
-    // TRANSITIONAL: for init, until it is an operation.
-    void export(List<String> nodes, Request command, Answer answer)
-            throws IOException, CommandFailed {
-        List<String> words = command.arguments();
-        var arguments = Arguments.parse(ModuleOperations.EXPORT, words.subList(1, words.size()));
-        var caller = new Caller(answer.peer(), Role.ADMIN, Caller.Origin.LOCAL);
-        var call = new Call(arguments, caller, command.directory(), command.environment(), answer);
-        var _ = delivery.deliverToAll(nodes, call.module(), call);
     }
 
     ModuleDelivery delivery() {

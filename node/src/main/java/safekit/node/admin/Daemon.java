@@ -25,10 +25,8 @@ import safekit.core.message.CommandLogLine;
 import safekit.core.mirror.Command;
 import safekit.core.mirror.Order;
 import safekit.node.admin.command.AddressVerbs;
-import safekit.node.admin.command.ClusterVerbs;
 import safekit.node.admin.command.Commands;
 import safekit.node.admin.command.FarmVerbs;
-import safekit.node.admin.command.InitVerbs;
 import safekit.node.admin.command.ProcessVerbs;
 import safekit.node.admin.command.QuarantineVerbs;
 import safekit.node.admin.command.StateVerbs;
@@ -38,6 +36,9 @@ import safekit.node.admin.command.WhatIfVerb;
 import safekit.node.admin.command.WhyVerb;
 import safekit.node.admin.configure.Services;
 import safekit.node.admin.handler.JobHandlers;
+import safekit.node.admin.handler.cluster.ClusterHandlers;
+import safekit.node.admin.handler.cluster.InitHandlers;
+import safekit.node.admin.handler.cluster.TopologyHandlers;
 import safekit.node.admin.handler.control.DrainHandlers;
 import safekit.node.admin.handler.control.LoopHandlers;
 import safekit.node.admin.handler.control.MaintenanceHandlers;
@@ -49,11 +50,14 @@ import safekit.node.admin.handler.replication.ComparisonHandlers;
 import safekit.node.admin.handler.replication.ResyncHandlers;
 import safekit.node.admin.health.CurrentMembers;
 import safekit.node.admin.health.ModuleProbe;
+import safekit.node.admin.init.FirstModule;
+import safekit.node.admin.init.LocalChecks;
 import safekit.node.admin.install.ConfigSignature;
 import safekit.node.admin.install.Configuration;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.job.Jobs;
-import safekit.node.admin.link.NodeOrders;
+import safekit.node.admin.link.LinkListener;
+import safekit.node.admin.link.NodeForwarder;
 import safekit.node.admin.link.NodeQuery;
 import safekit.node.admin.maintenance.MaintenanceKeeper;
 import safekit.node.admin.operation.Dispatcher;
@@ -74,6 +78,8 @@ import safekit.node.admin.table.KnownNodes;
 import safekit.node.admin.table.LocalModules;
 import safekit.node.admin.table.MirrorPairs;
 import safekit.node.admin.table.ModuleConditions;
+import safekit.node.admin.topology.LocalClusterChange;
+import safekit.node.admin.topology.Topology;
 import safekit.node.admin.warden.Cleaner;
 import safekit.node.admin.warden.Records;
 import safekit.node.admin.warden.StandIn;
@@ -115,8 +121,8 @@ final class Daemon implements AutoCloseable {
     /** Runs a request from another node, or a step of a cluster-wide operation, on this node. */
     private final Answer.Handler here;
 
-    private final NodeOrders orders;
-
+    private final LinkListener listener;
+    private final Topology topology;
     private final ModuleSight sight;
     private final ModuleConditions conditions;
     private final ProblemBoard problems = new ProblemBoard();
@@ -188,7 +194,12 @@ final class Daemon implements AutoCloseable {
         this.maintenance = new MaintenanceKeeper(home, modules, supervisor, members, problems);
         this.bootMark = new BootMark(home.var().resolve("safeadmin.boot"));
         this.dispatcher =
-                new Dispatcher(handlers, jobs, (_, _) -> 1, parts.records(), problems::refreshSoon);
+                new Dispatcher(
+                        handlers,
+                        jobs,
+                        new NodeForwarder(home, cluster, this::answerHere),
+                        parts.records(),
+                        problems::refreshSoon);
         this.commands = new Commands(dispatcher, problems::refreshSoon);
         this.here = dispatcher.entry(Caller.Origin.NODE, commands);
         Endings endings = new Endings(parts.records());
@@ -219,8 +230,8 @@ final class Daemon implements AutoCloseable {
                         this::publish);
         this.configParts = new ConfigParts(services, members, handlers, here);
         this.bootStarts = new BootStarts(modules, supervisor, later, this::beforeStart);
-
-        this.orders = new NodeOrders(home, here, configParts::export, cluster, members::isOff);
+        this.listener = new LinkListener(here);
+        this.topology = new Topology(home, cluster, members, here);
         this.volumes = new VolumeWatch(home, modules, supervisor, bootStarts, parts.standIn());
         var probe =
                 new ModuleProbe(supervisor.questions(), conditions, supervisor.settings().sight());
@@ -258,8 +269,11 @@ final class Daemon implements AutoCloseable {
         new ProcessVerbs(home).register(commands);
         new FarmVerbs(modules, supervisor).register(commands);
         new AddressVerbs(modules, supervisor).register(commands);
-        new InitVerbs(home, modules).register(commands);
-        new ClusterVerbs(home, cluster, modules, supervisor, nodes).register(commands);
+        var change = new LocalClusterChange(home, cluster, modules, supervisor);
+        new ClusterHandlers(home, cluster, change, supervisor, nodes).register(handlers);
+        new TopologyHandlers(topology, cluster, listener).register(handlers);
+        var creation = new FirstModule(home, cluster, topology, here, configParts.delivery());
+        new InitHandlers(creation, new LocalChecks(home, modules), modules).register(handlers);
         var quarantines = new QuarantineVerbs(home, modules, supervisor);
         quarantines.register(commands);
         problems.addSource("the quarantines", quarantines::problems);
@@ -294,11 +308,14 @@ final class Daemon implements AutoCloseable {
         bootMark.set();
         bootStarts.begin();
         problems.addSource("the data volumes", volumes);
-        orders.recover();
+        topology.recover();
         health.start(problems);
         return LocalServer.open(
-                home.controlSocket(),
-                dispatcher.entry(Caller.Origin.LOCAL, commands.audited(orders)));
+                home.controlSocket(), dispatcher.entry(Caller.Origin.LOCAL, commands));
+    }
+
+    private int answerHere(Request request, Answer answer) throws IOException {
+        return here.answer(request, answer);
     }
 
     /** Returns when the decision about modules that is being made now is done. */
@@ -326,7 +343,7 @@ final class Daemon implements AutoCloseable {
                         System.Logger.Level.ERROR,
                         "the cluster is not used yet: {0}",
                         e.sentence());
-                orders.listen(cluster.waiting());
+                listener.listen(cluster.waiting());
             }
             Future<?> _ = later.schedule(this::loadLater, 1, TimeUnit.SECONDS);
         }
@@ -360,7 +377,7 @@ final class Daemon implements AutoCloseable {
 
     private void clusterChanged(@Nullable Cluster applied) throws IOException {
         members.apply(applied);
-        orders.apply(applied);
+        listener.apply(applied);
         events.peers().clusterChanged(applied);
         if (applied != null) {
             publish();
@@ -469,7 +486,8 @@ final class Daemon implements AutoCloseable {
         maintenance.close();
         problems.close();
         events.close();
-        orders.close();
+        topology.close();
+        listener.close();
         members.close();
     }
 }

@@ -4,16 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
 import safekit.core.bytes.Bytes;
 import safekit.core.config.Finding;
 import safekit.core.config.Findings;
@@ -33,8 +29,6 @@ import safekit.node.local.Reporter;
  * of this node. Thread-safe.
  */
 public final class ClusterCommands {
-    private static final DateTimeFormatter DATE = DateTimeFormatter.ISO_LOCAL_DATE_TIME;
-
     private final ClusterFiles files;
     private final Change changed;
     private @Nullable Cluster current;
@@ -99,12 +93,11 @@ public final class ClusterCommands {
     public Cluster required() throws CommandFailed {
         Cluster cluster = current();
         if (cluster == null && !missing.isEmpty()) {
-            throw new CommandFailed(missing);
+            throw new CommandFailed(Code.CONFLICT, missing);
         }
         if (cluster == null) {
-            throw new CommandFailed(
-                    "the cluster is not configured: run safekit "
-                            + (isEdited() ? "cluster config" : "init"));
+            throw new CommandFailed(Code.CONFLICT, "the cluster is not configured")
+                    .advise("run %s", isEdited() ? "safekit cluster config" : "safekit init");
         }
         return cluster;
     }
@@ -144,6 +137,7 @@ public final class ClusterCommands {
             String edited = read(null, new Told(reporter));
             if (!edited.equals(before.xml()) && !edited.equals(next.xml())) {
                 throw new CommandFailed(
+                        Code.CONFLICT,
                         "%s was edited here and not applied: apply it from here, or copy the one that is in effect over it"
                                 .formatted(files.xml()));
             }
@@ -158,15 +152,15 @@ public final class ClusterCommands {
             throws IOException, CommandFailed {
         ClusterFiles.Applied before = files.readApplied();
         if (before != null && before.locked() && !lock.equals("unlock")) {
-            throw new CommandFailed(
-                    "the cluster configuration is locked: run safekit cluster config with unlock");
+            throw new CommandFailed(Code.CONFLICT, "the cluster configuration is locked")
+                    .advise("run %s with unlock", "safekit cluster config");
         }
         boolean zipped = file != null && file.toString().endsWith(".zip");
         String xml;
         byte[] key;
         if (zipped && file != null) {
             if (!Files.isRegularFile(file)) {
-                throw new CommandFailed("there is no file " + file);
+                throw new CommandFailed(Code.NOT_FOUND, "there is no file " + file);
             }
             ClusterFiles.Packed packed = ClusterFiles.readZip(file);
             xml = packed.xml();
@@ -230,7 +224,7 @@ public final class ClusterCommands {
         return pack(edited(reporter).xml(), reporter);
     }
 
-    /** Checks this text in place of cluster.xml, and packs it as {@link #pack(Answer)} does. */
+    /** Checks this text in place of cluster.xml, and packs it as {@link #pack(Reporter)} does. */
     public synchronized Content pack(String xml, Reporter reporter)
             throws IOException, CommandFailed {
         byte[] key = files.readKey();
@@ -312,31 +306,6 @@ public final class ClusterCommands {
                         cluster.ownNode(), applied.signature(), applied.date(), applied.locked());
     }
 
-    /** The table that {@code cluster confinfo} prints. */
-    public static List<String> table(List<Confinfo> lines) {
-        int name = lines.stream().mapToInt(line -> line.node().length()).max().orElse(0);
-        String format = "%-" + Math.max(11, name) + "s %-64s %-19s %s";
-        var table = new ArrayList<String>();
-        table.add(format.formatted("Node", "Signature", "Date", "Lock"));
-        for (Confinfo line : lines) {
-            table.add(
-                    format.formatted(
-                            line.node(),
-                            line.signature(),
-                            date(line.date()),
-                            line.locked() ? "1" : "0"));
-        }
-        return table;
-    }
-
-    /** Prints a date as {@code YYYY-MM-DDThh:mm:ss} in the time zone of the machine. */
-    public static String date(long epochSeconds) {
-        return DATE.format(
-                LocalDateTime.ofInstant(
-                        Instant.ofEpochSecond(epochSeconds).truncatedTo(ChronoUnit.SECONDS),
-                        ZoneId.systemDefault()));
-    }
-
     private void apply(ClusterConfig config, String ownNode, ClusterFiles.Applied applied)
             throws IOException {
         missing = "";
@@ -354,6 +323,7 @@ public final class ClusterCommands {
         Path from = file == null ? files.xml() : file;
         if (!Files.isRegularFile(from)) {
             throw new CommandFailed(
+                    Code.NOT_FOUND,
                     "there is no file %s%s"
                             .formatted(
                                     from,
@@ -364,7 +334,7 @@ public final class ClusterCommands {
         Parsed<String> text = XmlBytes.decode(from.toString(), Files.readAllBytes(from));
         text.findings().forEach(sink::finding);
         if (!text.isUsable()) {
-            throw new CommandFailed(from + " is not readable");
+            throw new CommandFailed(Code.INVALID_CONFIGURATION, from + " is not readable");
         }
         return text.usable();
     }
@@ -373,7 +343,8 @@ public final class ClusterCommands {
         Parsed<ClusterConfig> parsed = ClusterReader.read(name, xml);
         parsed.findings().forEach(sink::finding);
         if (!parsed.isUsable()) {
-            throw new CommandFailed(name + " is not a valid cluster configuration");
+            throw new CommandFailed(
+                    Code.INVALID_CONFIGURATION, name + " is not a valid cluster configuration");
         }
         return parsed.usable();
     }
@@ -383,6 +354,7 @@ public final class ClusterCommands {
         Set<String> names = OwnNode.candidates(config, addresses);
         if (names.size() != 1) {
             throw new CommandFailed(
+                    Code.INVALID_CONFIGURATION,
                     names.isEmpty()
                             ? "no node of the cluster has an address of this machine that is up: the"
                                     + " cluster has "
@@ -414,7 +386,9 @@ public final class ClusterCommands {
         List<Finding> findings = Loopback.check(name, config);
         findings.forEach(finding -> reporter.warn(finding.text()));
         if (!findings.isEmpty()) {
-            throw new CommandFailed("the nodes of " + name + " could not reach each other");
+            throw new CommandFailed(
+                    Code.INVALID_CONFIGURATION,
+                    "the nodes of " + name + " could not reach each other");
         }
     }
 

@@ -87,4 +87,9 @@ public final class OwnNode {
         int zone = text.indexOf('%');
         return IpAddress.parse(zone < 0 ? text : text.substring(0, zone));
     }
+
+    /** The name of this machine without its domain. */
+    public static String shortName() throws IOException {
+        return hostName().split("\\.", 2)[0];
+    }
 }

@@ -20,15 +20,10 @@ public final class CommandGuard {
         try {
             return handler.answer(request, answer);
         } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError bug) {
-            answer.error(report(request, bug));
+            String command = request.arguments().stream().findFirst().orElse("");
+            answer.error("Error: " + failure(command, bug).sentence());
             return 1;
         }
-    }
-
-    /** Logs the stack trace and returns the line for the caller. */
-    public static String report(Request request, Throwable bug) {
-        return "Error: "
-                + failure(request.arguments().stream().findFirst().orElse(""), bug).sentence();
     }
 
     /**

@@ -50,6 +50,22 @@ class InitQuestionsTest {
     }
 
     @Test
+    void a_program_gets_the_questions_and_a_verdict_on_its_answers() throws IOException {
+        assertThat(node.run("init questions", "output=json").out())
+                .startsWith("{\"questions\":[{\"key\":\"node\"")
+                .contains("\"key\":\"ip\"", "\"key\":\"directory\"");
+        refused("is not the file name of a template", "init questions", "template=../x.safe");
+
+        TestNode.Result verdict =
+                node.run("init verify", "node=127.0.0.1", "module=db", "output=json");
+
+        assertThat(verdict.code()).isEqualTo(1);
+        assertThat(verdict.out())
+                .contains("{\"errors\":{\"node\":\"127.0.0.1 is this server")
+                .contains("\"unanswered\":[\"code\",\"ip\",\"directory\",\"services\"]");
+    }
+
+    @Test
     void an_answer_that_does_not_fit_is_refused() throws IOException {
         TestNode.ok(node.run("module install", "module=notes"));
         refused("the module notes exists and stays as it is", "init check", "module=notes");

@@ -11,8 +11,10 @@ import safekit.node.store.ModuleLog;
  * Keeps only the command log: the text of each command that began, and the exit code of each that
  * ended.
  */
-final class NotedRecords implements Records {
-    final List<String> commands = new CopyOnWriteArrayList<>();
+public final class NotedRecords implements Records {
+    public final List<String> commands = new CopyOnWriteArrayList<>();
+
+    public NotedRecords() {}
 
     @Override
     public void commandStarted(String module, long entry, String text) {

@@ -1,7 +1,6 @@
 package safekit.node.admin.link;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -9,8 +8,9 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;
+import safekit.api.catalog.ClusterOperations;
+import safekit.api.catalog.InitOperations;
 import safekit.core.base.Check;
-import safekit.core.config.module.address.LocalAddress;
 import safekit.core.local.LocalMessage.Request;
 import safekit.core.wire.ClusterKey;
 import safekit.node.cluster.OwnNode;
@@ -24,16 +24,14 @@ final class Invitation implements Answer.Handler {
     /** On this port a node waits that has no cluster yet. */
     static final int PORT = 4800;
 
-    /** How long a code is good, unless the administrator says something else. */
-    static final Duration USUAL = Duration.ofMinutes(15);
-
     /** The command that asks a node without a cluster for its name and addresses. */
     static final String WHO = "cluster who";
 
     /** The reply to any command that a node without a cluster does not accept. */
     static final String NOT_ALLOWED = "this node belongs to no cluster yet and does not do that";
 
-    private static final Set<String> ALLOWED = Set.of("cluster take", "init check");
+    private static final Set<String> ALLOWED =
+            Set.of(ClusterOperations.RECEIVE.name(), InitOperations.CHECK_HERE.name());
 
     /** Letters and digits that nobody takes for each other. */
     private static final String SIGNS = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
@@ -67,23 +65,6 @@ final class Invitation implements Answer.Handler {
         return code;
     }
 
-    /** Shows what to type, with each address of this machine that others may reach. */
-    void show(Answer answer) throws IOException {
-        answer.line(
-                ("Type this within %s on a node of the cluster, or on the other server of a new"
-                                + " one:")
-                        .formatted(
-                                valid.toSecondsPart() == 0
-                                        ? valid.toMinutes() + " minutes"
-                                        : valid.toSeconds() + " seconds"));
-        for (LocalAddress own : OwnNode.localAddresses()) {
-            InetAddress address = InetAddress.getByName(own.address().toString());
-            if (!address.isLoopbackAddress() && !address.isLinkLocalAddress()) {
-                answer.line("    safekit cluster join %s %s".formatted(own.address(), code));
-            }
-        }
-    }
-
     /** The key that follows from a code. Dashes, blanks and small letters do no harm. */
     static ClusterKey key(String code) {
         String signs = code.toUpperCase(Locale.ROOT).replaceAll("[^0-9A-Z]", "");
@@ -97,11 +78,6 @@ final class Invitation implements Answer.Handler {
         }
     }
 
-    /** The name of this machine without its domain. */
-    static String shortName() throws IOException {
-        return OwnNode.hostName().split("\\.", 2)[0];
-    }
-
     @Override
     public int answer(Request request, Answer answer) throws IOException {
         String verb = request.arguments().isEmpty() ? "" : request.arguments().getFirst();
@@ -110,7 +86,7 @@ final class Invitation implements Answer.Handler {
             return 1;
         }
         if (verb.equals(WHO)) {
-            answer.line(shortName());
+            answer.line(OwnNode.shortName());
             OwnNode.localAddresses()
                     .forEach(each -> answer.line(each.address() + "/" + each.prefixLength()));
             return 0;

@@ -21,7 +21,7 @@ import safekit.node.local.RequestLoop;
  * Answers the daemons of the other nodes, on the port of the cluster. Only who has the key of the
  * cluster is heard, and that is root on another node.
  */
-final class LinkServer implements AutoCloseable {
+public final class LinkServer implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(LinkServer.class.getName());
 
     /** So many callers may be waiting to authenticate. */
@@ -53,7 +53,7 @@ final class LinkServer implements AutoCloseable {
     private final Thread accepting;
 
     /** Begins to listen. While the port is taken, it tries again each second. */
-    LinkServer(int port, ClusterKey key, Answer.Handler handler) throws IOException {
+    public LinkServer(int port, ClusterKey key, Answer.Handler handler) throws IOException {
         this(port, key, handler, TO_AUTHENTICATE);
     }
 
@@ -165,7 +165,7 @@ final class LinkServer implements AutoCloseable {
     }
 
     /** The port on which this server listens; -1 before it does. */
-    int port() {
+    public int port() {
         return listener.socket().getLocalPort();
     }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
 import safekit.core.bytes.Mismatch;
 import safekit.core.bytes.Refusal;
 import safekit.core.bytes.Refused;
@@ -40,6 +41,7 @@ final class OtherNodes {
         byte[] bytes = cluster.key().bytes();
         if (bytes == null) {
             throw new CommandFailed(
+                    Code.CONFLICT,
                     "the cluster has no key, so no node takes orders from another one: run safekit"
                             + " cluster genkey, and what that says");
         }
@@ -80,10 +82,11 @@ final class OtherNodes {
             } catch (IOException e) {
                 failures.add("%s, TCP port %d: %s".formatted(host, config.port(), e.getMessage()));
             } catch (Refused e) {
-                throw new CommandFailed(refused(node, e));
+                throw new CommandFailed(Code.FORBIDDEN, refused(node, e));
             }
         }
         throw new CommandFailed(
+                Code.UNREACHABLE,
                 "%s does not answer (%s). Does safeadmin run there? With a firewall, run there: %s add"
                         .formatted(
                                 node,

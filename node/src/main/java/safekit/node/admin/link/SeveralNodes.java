@@ -1,19 +1,29 @@
 package safekit.node.admin.link;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.api.Problem;
+import safekit.api.Problem.Code;
+import safekit.api.cluster.NodeResults;
 import safekit.core.base.ModuleState;
 import safekit.core.local.LocalMessage;
 import safekit.core.local.LocalMessage.Exit;
 import safekit.core.local.LocalMessage.Output;
 import safekit.core.local.LocalMessage.Request;
+import safekit.core.message.CommandText;
+import safekit.node.admin.operation.Json;
 import safekit.node.local.Answer;
 import safekit.node.local.CommandGuard;
 
@@ -33,27 +43,34 @@ final class SeveralNodes {
         this.sessions = sessions;
     }
 
+    /** How the answers of the nodes are combined. */
+    enum Format {
+        /** A line with the node's name before its output. */
+        BANNERS,
+        /** One {@link NodeResults} document; each node must answer in JSON. */
+        JSON,
+        /** Only the output, for a single node. */
+        UNCHANGED
+    }
+
     /**
      * Runs the request on these nodes.
      *
      * @return the highest of their exit codes
      */
-    int run(List<String> nodes, Request request, Answer answer) throws IOException, CommandFailed {
-        if (nodes.size() > 1 && request.arguments().getFirst().equals("logview")) {
-            throw new CommandFailed(
-                    "logview does not end, so it follows one node only: safekit -H %s logview"
-                            .formatted(nodes.getFirst()));
-        }
-        var parts = new ArrayList<Part>();
-        for (String node : nodes) {
-            parts.add(new Part(node, request));
-        }
+    int run(List<String> nodes, Request request, Format format, Answer answer) throws IOException {
+        List<Part> parts = nodes.stream().map(node -> new Part(node, request)).toList();
         parts.forEach(Part::begin);
         try {
+            if (format == Format.JSON) {
+                return writeJson(parts, answer);
+            }
             int worst = 0;
             for (Part part : parts) {
-                answer.line("---------------- Server=%s ----------------".formatted(part.node));
-                worst = Math.max(worst, part.show(answer));
+                if (format == Format.BANNERS) {
+                    answer.line(CommandText.server(part.node));
+                }
+                worst = Math.max(worst, part.await(answer::pass, answer));
             }
             return worst;
         } catch (InterruptedException e) {
@@ -64,12 +81,37 @@ final class SeveralNodes {
         }
     }
 
+    private static int writeJson(List<Part> parts, Answer answer) throws InterruptedException {
+        var entries = new ArrayList<NodeResults.Entry>();
+        int worst = 0;
+        for (Part part : parts) {
+            var out = new ByteArrayOutputStream();
+            Consumer<Output> errors = NodeSession.named(part.node, answer::pass);
+            Consumer<Output> sink =
+                    output -> {
+                        if (output.stream() == 1) {
+                            out.writeBytes(output.bytes());
+                        } else {
+                            errors.accept(output);
+                        }
+                    };
+            int code = part.await(sink, answer);
+            entries.add(part.entry(code, out.toString(StandardCharsets.UTF_8)));
+            worst = Math.max(worst, code);
+        }
+        answer.line(Json.write(new NodeResults(entries)));
+        return worst;
+    }
+
     /** The command on one node. What it says waits here until it is shown. */
     private final class Part {
         private final String node;
         private final Request request;
         private final BlockingQueue<LocalMessage> said = new LinkedBlockingQueue<>();
         private final AtomicReference<@Nullable NodeSession> open = new AtomicReference<>();
+
+        /** Why the node has not answered. */
+        private volatile @Nullable Problem problem;
 
         Part(String node, Request request) {
             this.node = node;
@@ -92,17 +134,39 @@ final class SeveralNodes {
                                 : LinkServer.within(LinkConnection.PATIENCE, request),
                         said::add);
             } catch (CommandFailed e) {
-                said.add(Output.of(2, "Error: " + e.sentence() + "\n"));
+                fail(e);
             } catch (IOException e) {
-                said.add(
-                        Output.of(
-                                2,
-                                "Error: the connection to %1$s ended before its answer (%2$s). What became of the command: safekit -H %1$s cmdlog%n"
-                                        .formatted(node, e.getMessage())));
+                fail(
+                        new CommandFailed(
+                                        Code.UNREACHABLE,
+                                        "the connection to %s ended before its answer (%s)"
+                                                .formatted(node, e.getMessage()))
+                                .advise(
+                                        "What became of the command: %s",
+                                        "safekit -H %s cmdlog".formatted(node)));
             } catch (RuntimeException bug) { // This thread is outside the guard of the request.
-                said.add(Output.of(2, CommandGuard.report(request, bug) + "\n"));
+                fail(CommandGuard.failure(request.arguments().getFirst(), bug));
             }
             return asksForState() ? ModuleState.NO_STATE : NOT_REACHED;
+        }
+
+        private void fail(CommandFailed failed) {
+            problem = failed.problem();
+            said.add(Output.of(2, "Error: " + failed.sentence() + "\n"));
+        }
+
+        NodeResults.Entry entry(int code, String output) {
+            if (problem != null) {
+                return new NodeResults.Entry(node, code, null, problem, null);
+            }
+            try {
+                Map<String, Object> json = Json.readObject(output);
+                return json.keySet().equals(Set.of("problem"))
+                        ? new NodeResults.Entry(node, code, null, json.get("problem"), null)
+                        : new NodeResults.Entry(node, code, json, null, null);
+            } catch (IOException olderVersion) {
+                return new NodeResults.Entry(node, code, null, null, output);
+            }
         }
 
         /** Whether the exit code is a state, as with {@code state -lq}. */
@@ -111,11 +175,12 @@ final class SeveralNodes {
                     && request.arguments().getFirst().equals("state");
         }
 
-        int show(Answer answer) throws InterruptedException {
+        /** Passes the output on as it comes, and returns the exit code. */
+        int await(Consumer<Output> sink, Answer answer) throws InterruptedException {
             while (true) {
                 switch (said.poll(1, TimeUnit.SECONDS)) {
                     case null -> {}
-                    case Output output -> answer.pass(output);
+                    case Output output -> sink.accept(output);
                     case Exit exit -> {
                         return exit.code();
                     }

@@ -1,7 +1,7 @@
 /**
- * Connects the daemons of a cluster, so that one command acts on several nodes. {@link
- * safekit.node.admin.link.LinkServer} answers the other daemons, {@link
- * safekit.node.admin.link.OtherNodes} reaches them, and {@link
- * safekit.node.admin.link.LinkConnection} is one end of a connection (docs/protocol/orders.md).
+ * The transport between the daemons of a cluster (docs/protocol/orders.md). {@link
+ * safekit.node.admin.link.LinkListener} accepts requests from other nodes, a {@link
+ * safekit.node.admin.link.NodeSession} sends requests to one node, and {@link
+ * safekit.node.admin.link.SeveralNodes} forwards a command with {@code -H}.
  */
 package safekit.node.admin.link;

@@ -3,6 +3,7 @@ package safekit.node.admin.operation;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Access;
@@ -58,9 +59,10 @@ public final class Dispatcher {
             Operation<?> operation = words.isEmpty() ? null : Catalog.find(words.getFirst());
             boolean converted =
                     operation != null
-                            && handlers.has(operation)
-                            && (operation.is(Trait.COORDINATES_NODES)
-                                    || words.stream().noneMatch(each -> each.startsWith("nodes=")));
+                            && (handlers.has(operation)
+                                    || (!operation.is(Trait.COORDINATES_NODES)
+                                            && words.stream()
+                                                    .anyMatch(each -> each.startsWith("nodes="))));
             return (converted ? entry(origin) : old).answer(request, answer);
         };
     }
@@ -93,15 +95,18 @@ public final class Dispatcher {
         try {
             Access.check(caller, arguments);
         } catch (CommandFailed refused) {
-            return audited(call, () -> response.failure(refused));
+            // The log must name the real caller, not one that the refused request claims to be.
+            Arguments<?> plain =
+                    arguments
+                            .with(Common.USER, null)
+                            .with(Common.IDENTITY, null)
+                            .with(Common.PID, null);
+            return audited(
+                    new Call(plain, caller, "/", Map.of(), response),
+                    () -> response.failure(refused));
         }
-        try {
-            if (call.has(Common.NODES) && !call.operation().is(Trait.COORDINATES_NODES)) {
-                // Each node audits and runs its own part.
-                return attempt(call, () -> forwarder.forward(call, answer));
-            }
-        } catch (CommandFailed failed) {
-            return response.failure(failed);
+        if (call.has(Common.NODES) && !call.operation().is(Trait.COORDINATES_NODES)) {
+            return forward(call, answer, response);
         }
         if (!call.operation().isJob() || isDryRun(call)) {
             return audited(call, () -> run(call, response));
@@ -124,6 +129,20 @@ public final class Dispatcher {
             throw Handlers.unavailable(words.getFirst());
         }
         return Arguments.parse(operation, words.subList(1, words.size()));
+    }
+
+    /** Each node audits and runs its own part. */
+    private int forward(Call call, Answer answer, Response response) {
+        try {
+            return attempt(
+                    call,
+                    () -> {
+                        handlers.checkForwarding(call);
+                        return forwarder.forward(call, answer);
+                    });
+        } catch (CommandFailed failed) {
+            return response.failure(failed);
+        }
     }
 
     private static boolean isDryRun(Call call) {

@@ -18,6 +18,7 @@ import safekit.core.base.Check;
 public final class Handlers {
     private final Map<String, Entry> entries = new HashMap<>();
     private final Map<String, List<Handler.Action>> guards = new HashMap<>();
+    private final Map<String, Handler.Action> forwardingGuards = new HashMap<>();
 
     /** A handler of any kind. A stream emits its items and returns {@link Done}. */
     private interface Entry {
@@ -55,6 +56,15 @@ public final class Handlers {
     /** Lets an operation run only if this check does not fail. */
     public void guard(Operation<?> operation, Handler.Action check) {
         guards.computeIfAbsent(operation.name(), _ -> new ArrayList<>()).add(check);
+    }
+
+    /** Lets an operation be forwarded to other nodes only if this check does not fail. */
+    public void guardForwarding(Operation<?> operation, Handler.Action check) {
+        forwardingGuards.put(operation.name(), check);
+    }
+
+    void checkForwarding(Call call) throws IOException, CommandFailed {
+        forwardingGuards.getOrDefault(call.operation().name(), _ -> {}).run(call);
     }
 
     public boolean has(Operation<?> operation) {

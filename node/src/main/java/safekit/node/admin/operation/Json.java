@@ -30,6 +30,9 @@ public final class Json {
 
     /** Reads an object of any shape. */
     public static Map<String, Object> readObject(String json) throws IOException {
+        if (!json.startsWith("{")) {
+            throw new IOException("not a JSON object");
+        }
         try {
             return MAPPER.mapFrom(json);
         } catch (JacksonException e) {

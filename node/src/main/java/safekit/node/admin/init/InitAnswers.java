@@ -1,17 +1,28 @@
-package safekit.node.admin.link;
+package safekit.node.admin.init;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import safekit.api.Arguments;
 import safekit.api.CommandFailed;
+import safekit.api.Done;
+import safekit.api.Parameter;
+import safekit.api.Problem.Code;
+import safekit.api.catalog.InitOperations;
+import safekit.api.init.InitVerdict;
+import safekit.api.init.Question;
 import safekit.core.config.HostAddress;
 import safekit.core.config.IpAddress;
+import safekit.core.config.module.FilledTemplate;
 import safekit.core.init.TypedAnswers;
 import safekit.core.local.LocalMessage.Request;
+import safekit.node.admin.link.InvitedNode;
+import safekit.node.admin.link.NodeNames;
+import safekit.node.admin.link.NodeSession;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.OwnNode;
@@ -24,14 +35,18 @@ import safekit.node.local.Answer;
  *
  * @param here runs a command on this node
  * @param given the answers as they were typed, by the names of their options
+ * @param xml the userconfig.xml of the template
  */
-record InitAnswers(
+public record InitAnswers(
         Home home,
         ClusterCommands clusters,
         Answer.Handler here,
         String user,
         Map<String, String> given,
-        boolean mirror) {
+        String xml) {
+
+    /** The questions that determine on which nodes the later answers are checked. */
+    private static final Set<String> SELECT_NODES = Set.of("node", "code", "peer");
 
     /** An answer does not fit. It need not be the one that was being checked. */
     static final class Wrong extends Exception {
@@ -58,6 +73,70 @@ record InitAnswers(
         return given.getOrDefault(key, "");
     }
 
+    boolean mirror() {
+        return xml.contains("mode=\"mirror\"");
+    }
+
+    /** The questions for this template and this cluster, in the order in which they are asked. */
+    public List<Question> questions() throws CommandFailed {
+        var questions = new ArrayList<Question>();
+        if (needsCluster()) {
+            questions.add(
+                    new Question(
+                            "node",
+                            "Address of the other server, on which you have run safekit cluster invite",
+                            ""));
+            questions.add(new Question("code", "The code that it shows", ""));
+        }
+        questions.add(new Question("module", "Name of the new module", "app"));
+        if (mirror()
+                && clusters.current() != null
+                && clusters.required().config().nodes().size() > 2) {
+            questions.add(new Question("peer", "The other node of the mirror", ""));
+        }
+        if (FilledTemplate.has(xml, "VIRTUAL_IP")) {
+            questions.add(new Question("ip", "Virtual IP address (must be unused)", ""));
+        }
+        if (FilledTemplate.has(xml, "DIRECTORY")) {
+            questions.add(new Question("directory", "Directories to replicate", ""));
+        }
+        if (FilledTemplate.has(xml, "SERVICES")) {
+            questions.add(new Question("services", "systemd services of the application", ""));
+        }
+        return questions;
+    }
+
+    List<Question> unanswered() throws CommandFailed {
+        return questions().stream().filter(each -> !given.containsKey(each.key())).toList();
+    }
+
+    /** The keys of the answers that have to be checked. */
+    List<String> keys() throws CommandFailed {
+        var keys = new ArrayList<>(questions().stream().map(Question::key).toList());
+        if (mirror() && given.containsKey("source")) {
+            keys.add("source");
+        }
+        return keys;
+    }
+
+    /** Checks all answers that are given, as far as the nodes for that are known. */
+    public InitVerdict verify() throws CommandFailed {
+        var errors = new LinkedHashMap<String, String>();
+        for (String key : keys()) {
+            if (given.containsKey(key)) {
+                try {
+                    check(key);
+                } catch (Wrong wrong) {
+                    errors.putIfAbsent(wrong.key(), wrong.why());
+                }
+            }
+            if (SELECT_NODES.contains(key) && (!given.containsKey(key) || !errors.isEmpty())) {
+                break;
+            }
+        }
+        return new InitVerdict(errors, unanswered().stream().map(Question::key).toList());
+    }
+
     /** Whether {@code init} has to make a cluster first. */
     boolean needsCluster() {
         return clusters.current() == null && !clusters.isEdited();
@@ -79,11 +158,13 @@ record InitAnswers(
         HostAddress typed = TypedAnswers.address(text(key));
         if (typed == null) {
             throw new CommandFailed(
+                    Code.INVALID_ARGUMENT,
                     "'%s' is neither an IP address nor a host name".formatted(text(key)));
         }
         IpAddress address = OwnNode.resolve(typed);
         if (address == null) {
             throw new CommandFailed(
+                    Code.NOT_FOUND,
                     "the host name '%s' is unknown: give the IP address".formatted(typed.host()));
         }
         return address;
@@ -92,7 +173,7 @@ record InitAnswers(
     /** The nodes of the new module. */
     List<String> nodes(Cluster cluster) throws CommandFailed {
         List<String> all = cluster.config().nodes();
-        if (!mirror || all.size() <= 2) {
+        if (!mirror() || all.size() <= 2) {
             return all;
         }
         List<String> peer =
@@ -115,6 +196,7 @@ record InitAnswers(
                         .orElseThrow(
                                 () ->
                                         new CommandFailed(
+                                                Code.INVALID_ARGUMENT,
                                                 "the source is %s, not '%s'"
                                                         .formatted(
                                                                 String.join(" or ", nodes),
@@ -128,9 +210,9 @@ record InitAnswers(
                 case "node" -> checkServer();
                 case "code" -> invited().close();
                 case "peer" -> checkPeer();
-                case "module" -> checkOnAllNodes(key, text(key));
-                case "ip" -> checkOnAllNodes(key, address(key).toString());
-                case "services" -> checkOnAllNodes(key, services());
+                case "module" -> checkOnAllNodes(InitOperations.MODULE, text(key));
+                case "ip" -> checkOnAllNodes(InitOperations.IP, address(key).toString());
+                case "services" -> checkOnAllNodes(InitOperations.SERVICES, services());
                 case "directory" -> checkDirectories();
                 case "source" -> checkSource();
                 default -> throw new IllegalArgumentException("init has no question " + key);
@@ -150,20 +232,16 @@ record InitAnswers(
                 || OwnNode.localAddresses().stream()
                         .anyMatch(own -> own.address().equals(address))) {
             throw new CommandFailed(
+                    Code.INVALID_ARGUMENT,
                     "%s is this server: give the address of the other one".formatted(address));
         }
-        try (var probe = new Socket()) {
-            int timeout = Math.toIntExact(OtherNodes.TO_CONNECT.toMillis());
-            probe.connect(new InetSocketAddress(host, Invitation.PORT), timeout);
-        } catch (IOException unreachable) {
-            throw NewNode.doesNotAnswer(address.toString(), unreachable);
-        }
+        InvitedNode.probe(host, address.toString());
     }
 
     /** Connects to the server that waits to join. */
-    private NewNode invited() throws IOException, Wrong {
+    private InvitedNode invited() throws IOException, Wrong {
         try {
-            return NewNode.with(address("node").toString(), text("code"));
+            return InvitedNode.connect(address("node").toString(), text("code"));
         } catch (CommandFailed refused) {
             check("node");
             throw new Wrong("code", refused.sentence());
@@ -175,14 +253,16 @@ record InitAnswers(
         if (nodes(cluster).size() != 2) {
             var others = new ArrayList<>(cluster.config().nodes());
             others.remove(cluster.ownNode());
-            throw new CommandFailed("a mirror has one other node: " + String.join(" or ", others));
+            throw new CommandFailed(
+                    Code.INVALID_ARGUMENT,
+                    "a mirror has one other node: " + String.join(" or ", others));
         }
     }
 
     private void checkSource() throws IOException, CommandFailed, Wrong {
         if (needsCluster()) {
-            try (NewNode other = invited()) {
-                String _ = source(List.of(Invitation.shortName(), other.name("")));
+            try (InvitedNode other = invited()) {
+                String _ = source(List.of(OwnNode.shortName(), other.hostName()));
             }
         } else {
             String _ = source(nodes(clusters.required()));
@@ -192,25 +272,29 @@ record InitAnswers(
     private void checkDirectories() throws IOException, CommandFailed, Wrong {
         List<String> directories = directories();
         if (directories.isEmpty()) {
-            throw new CommandFailed("give at least one directory, such as /var/lib/postgresql");
+            throw new CommandFailed(
+                    Code.INVALID_ARGUMENT,
+                    "give at least one directory, such as /var/lib/postgresql");
         }
         for (String directory : directories) {
-            checkOnAllNodes("directory", directory);
+            checkOnAllNodes(InitOperations.DIRECTORY, directory);
             for (String other : directories) {
                 if (other.startsWith(directory + "/")) {
                     throw new CommandFailed(
+                            Code.INVALID_ARGUMENT,
                             "%s is inside %s: leave it out".formatted(other, directory));
                 }
             }
         }
     }
 
-    private void checkOnAllNodes(String key, String value)
+    private void checkOnAllNodes(Parameter<String> parameter, String value)
             throws IOException, CommandFailed, Wrong {
+        Arguments<Done> check = InitOperations.CHECK_HERE.arguments().with(parameter, value);
         try (NodeSession session = NodeSession.here(here, user)) {
-            FirstModule.ask(session, Request.of("root", "init check", key + "=" + value), "");
+            String _ = session.call(request(check));
         }
-        Request elsewhere = Request.of("root", "init check", key + "=" + value, "makes=on");
+        Request elsewhere = request(check.with(InitOperations.MAY_BE_MISSING, true));
         if (needsCluster()) {
             checkOnInvited(elsewhere);
             return;
@@ -220,20 +304,34 @@ record InitAnswers(
         for (String node : nodes(cluster)) {
             if (!sessions.isHere(node)) {
                 try (NodeSession session = sessions.open(node)) {
-                    FirstModule.ask(session, elsewhere, node);
+                    callOn(node, session, elsewhere);
                 }
             }
         }
     }
 
     private void checkOnInvited(Request request) throws IOException, CommandFailed, Wrong {
-        try (NewNode other = invited()) {
-            FirstModule.ask(other.session(), request, text("node"));
+        try (InvitedNode other = invited()) {
+            callOn(text("node"), other, request);
         } catch (CommandFailed refused) {
             // An older version checks only once it has joined, and is asked again then.
-            if (!refused.sentence().contains(Invitation.NOT_ALLOWED)) {
+            if (!InvitedNode.isTooEarly(refused)) {
                 throw refused;
             }
+        }
+    }
+
+    Request request(Arguments<?> arguments) {
+        return new Request(user, "/", Map.of(), arguments.words());
+    }
+
+    /** Runs a request whose failure names the node. */
+    static void callOn(String node, NodeSession session, Request request)
+            throws IOException, CommandFailed {
+        try {
+            String _ = session.call(request);
+        } catch (CommandFailed failed) {
+            throw new CommandFailed(Code.FAILED, node + ": " + failed.sentence());
         }
     }
 }

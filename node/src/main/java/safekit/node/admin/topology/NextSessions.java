@@ -1,10 +1,12 @@
-package safekit.node.admin.link;
+package safekit.node.admin.topology;
 
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
 import safekit.core.config.cluster.ClusterChange;
 import safekit.core.config.cluster.ClusterConfig;
+import safekit.node.admin.link.NodeSession;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.home.Home;
@@ -44,6 +46,7 @@ final class NextSessions {
         String own = change.next(now.ownNode());
         if (own.isEmpty()) {
             throw new CommandFailed(
+                    Code.INVALID_CONFIGURATION,
                     "%s, this node, is not in cluster.xml any more: change the file on a node that stays,"
                                     .formatted(now.ownNode())
                             + " and apply it there");
@@ -51,6 +54,7 @@ final class NextSessions {
         ClusterChange.Takeover takeover = change.takeover(now.config(), config);
         if (takeover != null) {
             throw new CommandFailed(
+                    Code.INVALID_CONFIGURATION,
                     ("cluster.xml gives %1$s the address %2$s, which %3$s has: nothing is changed. Do it"
                                     + " in two steps: first leave %2$s to %3$s, or give %3$s a free"
                                     + " address, and run safekit -H \"*\" -G; then the rest")
@@ -120,6 +124,7 @@ final class NextSessions {
                 return false;
             }
             throw new CommandFailed(
+                    Code.UNREACHABLE,
                     ("%1$s is to leave the cluster and is not off, but takes no commands: nothing is"
                                     + " changed. Run on %1$s safekit shutdown, then safekit cluster"
                                     + " deconfig, and then this command again. The cause: %2$s")

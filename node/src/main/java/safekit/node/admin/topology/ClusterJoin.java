@@ -1,15 +1,17 @@
-package safekit.node.admin.link;
+package safekit.node.admin.topology;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
-import safekit.core.local.LocalMessage.Request;
+import safekit.node.admin.link.InvitedNode;
+import safekit.node.admin.link.NodeSession;
+import safekit.node.admin.operation.Call;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
+import safekit.node.cluster.ClusterMembers;
+import safekit.node.cluster.OwnNode;
 import safekit.node.home.Home;
 import safekit.node.local.Answer;
 
@@ -22,55 +24,54 @@ final class ClusterJoin {
     private static final long POLL_NANOS = 100_000_000;
 
     private final Home home;
-    private final @Nullable Cluster now;
     private final ClusterCommands clusters;
+    private final ClusterMembers members;
     private final Answer.Handler here;
-    private final String user;
+    private final Call call;
+
+    /** The cluster of this node; null when it has none. */
+    private final @Nullable Cluster now;
 
     /**
-     * @param now the cluster of this node; null when it has none
-     * @param here runs a command on this node
-     * @param user who gives the commands
+     * @param here runs a request on this node
      */
     ClusterJoin(
             Home home,
-            @Nullable Cluster now,
             ClusterCommands clusters,
+            ClusterMembers members,
             Answer.Handler here,
-            String user) {
+            Call call) {
         this.home = home;
-        this.now = now;
         this.clusters = clusters;
+        this.members = members;
         this.here = here;
-        this.user = user;
+        this.call = call;
+        now = clusters.current();
     }
 
-    void run(Request command, Answer answer, ClusterDelivery.Progress progress)
+    /**
+     * @param askedName empty for the host name of the new node
+     */
+    void run(String address, String code, String askedName, ClusterDelivery delivery)
             throws IOException, CommandFailed {
         if (now == null && clusters.isEdited()) {
             Cluster _ = clusters.required(); // It fails, and says what cluster.xml waits for.
         }
-        Map<String, String> options = options(command);
-        ClusterCommands.Edited before = now == null ? null : clusters.edited(answer);
-        try (NewNode joins =
-                NewNode.with(
-                        options.getOrDefault("address", ""), options.getOrDefault("code", ""))) {
-            String asked = options.getOrDefault("name", "");
-            String name = before == null ? joins.name(asked) : joins.name(asked, before.config());
+        ClusterCommands.Edited before = now == null ? null : clusters.edited(call);
+        try (InvitedNode invited = InvitedNode.connect(address, code)) {
+            var node = new NewNode(invited, address);
+            String name =
+                    before == null ? node.name(askedName) : node.name(askedName, before.config());
             String xml =
                     before == null
-                            ? joins.firstCluster(name)
-                            : joins.joined(before.xml(), before.config(), name);
-            deliver(
-                    name,
-                    joins,
-                    clusters.pack(xml, answer),
-                    new ClusterDelivery(command, answer, progress));
-            if (isHeard(name)) {
-                answer.line("%s is in the cluster".formatted(name));
-                ModulesFor.node(name, home, now).forEach(answer::line);
+                            ? node.firstCluster(name)
+                            : node.joined(before.xml(), before.config(), name);
+            deliver(name, invited, clusters.pack(xml, call), delivery);
+            if (awaitHeartbeat(name)) {
+                call.step("%s is in the cluster".formatted(name));
+                ModulesFor.node(name, home, now).forEach(call::step);
             } else {
-                answer.error(
+                call.warn(
                         ("%s has the cluster, but no heartbeat has come from it within %d s. On a busy"
                                         + " machine it may still come: check with safekit status. If a"
                                         + " firewall blocks it, run on both nodes: %s add")
@@ -87,8 +88,12 @@ final class ClusterJoin {
      * theirs. This node comes last: until then it reaches the others.
      */
     private void deliver(
-            String name, NewNode joins, ClusterCommands.Content content, ClusterDelivery delivery)
+            String name,
+            InvitedNode invited,
+            ClusterCommands.Content content,
+            ClusterDelivery delivery)
             throws IOException, CommandFailed {
+        String user = call.caller().user();
         try (var open = new ClusterDelivery.Sessions()) {
             if (now != null && !content.inEffect()) {
                 var sessions = new NodeSession.Opener(home, now, here, user);
@@ -98,10 +103,10 @@ final class ClusterJoin {
                     }
                 }
             }
-            open.add(name, joins.session());
+            open.add(name, invited);
             if (!content.inEffect()) {
                 open.add(
-                        now == null ? Invitation.shortName() : now.ownNode(),
+                        now == null ? OwnNode.shortName() : now.ownNode(),
                         NodeSession.here(here, user));
             }
             String before = clusters.edit(content.xml());
@@ -120,32 +125,14 @@ final class ClusterJoin {
         }
     }
 
-    /** Waits until this node hears the new one. */
-    private boolean isHeard(String node) throws IOException {
+    private boolean awaitHeartbeat(String node) {
         long begun = System.nanoTime();
-        while (System.nanoTime() - begun < TO_HEAR.toNanos()) {
-            var table = new StringBuilder();
-            try (NodeSession session = NodeSession.here(here, "root")) {
-                int _ =
-                        session.ask(
-                                Request.of("root", "cluster confinfo"),
-                                output -> table.append(output.stream() == 1 ? output.text() : ""));
-            }
-            if (table.toString().lines().anyMatch(line -> line.startsWith(node + " "))) {
-                return true;
+        while (members.others().stream().noneMatch(table -> table.confinfo().node().equals(node))) {
+            if (System.nanoTime() - begun > TO_HEAR.toNanos() || call.isCancelled()) {
+                return false;
             }
             LockSupport.parkNanos(POLL_NANOS);
         }
-        return false;
-    }
-
-    /** The options of a command, by name. */
-    static Map<String, String> options(Request command) {
-        var options = new TreeMap<String, String>();
-        for (String each : command.arguments().subList(1, command.arguments().size())) {
-            String[] parts = each.split("=", 2);
-            options.put(parts[0], parts[1]);
-        }
-        return options;
+        return true;
     }
 }

@@ -1,4 +1,4 @@
-package safekit.node.admin.link;
+package safekit.node.admin.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,25 +9,29 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import safekit.api.Caller;
 import safekit.api.CommandFailed;
+import safekit.api.Role;
+import safekit.api.catalog.ClusterOperations;
 import safekit.core.bytes.Bytes;
 import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.cluster.ClusterReader;
-import safekit.core.local.LocalMessage;
-import safekit.core.local.LocalMessage.Output;
 import safekit.core.local.LocalMessage.Request;
 import safekit.core.wire.ClusterKey;
+import safekit.node.admin.link.LinkServer;
+import safekit.node.admin.operation.Call;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterFiles;
 import safekit.node.home.Home;
 import safekit.node.local.Answer;
-import safekit.node.local.MessageChannel;
+import safekit.node.local.CollectedReports;
 
 /** node1 applies a cluster.xml without node2, which listens on the loopback interface. */
 class ClusterDeliveryTest {
@@ -43,7 +47,7 @@ class ClusterDeliveryTest {
     private final List<String> atNode1 = new ArrayList<>();
     private final List<String> atNode2 = new CopyOnWriteArrayList<>();
     private final List<String> progress = new ArrayList<>();
-    private final StringBuilder screen = new StringBuilder();
+    private final CollectedReports reports = new CollectedReports();
     private @Nullable LinkServer node2;
     private int port;
     private String unknown = "";
@@ -94,16 +98,13 @@ class ClusterDeliveryTest {
                 };
         var zip = Bytes.copyOf("zip".getBytes(StandardCharsets.US_ASCII));
         var content = new ClusterCommands.Content(zip, "", next, now.key(), false);
-        int code =
-                new ClusterDelivery(
-                                Request.of("", "-G"),
-                                new Answer(new Screen(), () -> "anna"),
-                                new Noted())
-                        .run(
-                                named,
-                                new NextSessions(HOME, now, content, here, "anna", _ -> isOff),
-                                content);
-        assertThat(code).isZero();
+        var caller = new Caller("anna", Role.ADMIN, Caller.Origin.LOCAL);
+        var call = new Call(ClusterOperations.EXPORT.arguments(), caller, "/", Map.of(), reports);
+        new ClusterDelivery(call, ClusterDelivery.options("", false), new Noted())
+                .run(
+                        named,
+                        new NextSessions(HOME, now, content, here, "anna", _ -> isOff),
+                        content);
         assertThat(progress).containsExactly("begins on [node1]", "ended");
     }
 
@@ -125,24 +126,6 @@ class ClusterDeliveryTest {
         }
     }
 
-    /** Keeps what the person who gives the command reads. */
-    private final class Screen implements MessageChannel {
-        @Override
-        public void send(LocalMessage message) {
-            if (message instanceof Output output) {
-                screen.append(output.text());
-            }
-        }
-
-        @Override
-        public @Nullable LocalMessage receive() {
-            return null;
-        }
-
-        @Override
-        public void close() {}
-    }
-
     @Test
     void a_node_that_leaves_and_runs_must_answer() {
         close();
@@ -158,7 +141,7 @@ class ClusterDeliveryTest {
             throws IOException, CommandFailed {
         deliver(List.of("node1", "node2"), false);
         assertThat(atNode2).containsExactly("cluster mayleave", "shutdown", "cluster deconfig");
-        assertThat(screen.toString()).contains("node2 has left the cluster");
+        assertThat(String.join("\n", reports.lines())).contains("node2 has left the cluster");
     }
 
     /** It has an earlier version, for which {@code cluster deconfig} has no options. */
@@ -176,14 +159,15 @@ class ClusterDeliveryTest {
         close();
         deliver(List.of("node1", "node2"), true);
         assertThat(atNode1).containsExactly("cluster take", "cluster take");
-        assertThat(screen.toString()).contains("node2 is no longer", "without its network");
+        assertThat(String.join("\n", reports.lines()))
+                .contains("node2 is no longer", "without its network");
     }
 
     @Test
     void a_node_that_runs_and_is_left_out_is_not_started_again() throws IOException, CommandFailed {
         deliver(List.of("node1"), false);
         assertThat(atNode2).isEmpty();
-        assertThat(screen.toString())
+        assertThat(String.join("\n", reports.lines()))
                 .contains("run there now: safekit shutdown, then safekit cluster deconfig")
                 .doesNotContain("without its network");
     }

@@ -1,22 +1,30 @@
-package safekit.node.admin.link;
+package safekit.node.admin.topology;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import safekit.api.Arguments;
+import safekit.api.Caller;
 import safekit.api.CommandFailed;
-import safekit.core.local.LocalMessage.Request;
+import safekit.api.Common;
+import safekit.api.Role;
+import safekit.api.catalog.ClusterOperations;
+import safekit.api.cluster.ClusterReceipt;
+import safekit.node.admin.operation.Call;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.disk.DurableFile;
 import safekit.node.home.Home;
 import safekit.node.local.Answer;
+import safekit.node.local.CollectedReports;
+import safekit.node.local.Reporter;
 
 /**
  * Finishes a change of the cluster that this node had begun to apply on several nodes when it was
@@ -115,67 +123,64 @@ final class UnfinishedCluster implements ClusterDelivery.Progress, AutoCloseable
     }
 
     private void attempt(long pause, Change change) {
-        var said = new StringBuilder();
-        int code = 1;
-        try (var session = NodeSession.here((_, answer) -> finish(change, answer), USER)) {
-            code = session.ask(Request.of(USER, "-G"), output -> said.append(output.text()));
-        } catch (IOException failed) {
-            said.append(failed);
+        var reports = new CollectedReports();
+        boolean finished = false;
+        try {
+            finished = finish(change, reports);
+        } catch (IOException | CommandFailed notYet) {
+            reports.warn(String.valueOf(notYet.getMessage()));
         }
-        String text = said.toString().strip();
+        String text = String.join("\n", reports.lines());
         if (!text.isEmpty() && !text.equals(told)) {
             LOG.log(System.Logger.Level.WARNING, "the interrupted -G: {0}", text);
         }
         told = text;
-        if (code != 0) {
+        if (!finished) {
             tryIn(Math.min(2 * pause, LONGEST_PAUSE_SECONDS), change);
         }
     }
 
     /**
-     * Tries to finish the change, and returns 0 when nothing is left to do. What an administrator
+     * Tries to finish the change, and returns whether nothing is left to do. What an administrator
      * has applied since then stays.
      */
-    private int finish(Change change, Answer answer) throws IOException {
+    private boolean finish(Change change, Reporter reporter) throws IOException, CommandFailed {
         if (clusters.waiting() != null) {
-            return 1;
+            return false;
         }
-        try {
-            Cluster now = clusters.current();
-            ClusterCommands.Content content = content(change);
-            if (content != null && now != null && now.signature().equals(change.before())) {
-                new ClusterDelivery(command(change, content), answer, this, change.delivery())
-                        .finish(
-                                change.nodes(),
-                                new NextSessions(home, now, content, here, USER, _ -> false),
-                                content);
-            }
-        } catch (CommandFailed notYet) {
-            answer.error(notYet.sentence());
-            return 1;
+        Cluster now = clusters.current();
+        ClusterCommands.Content content = content(change);
+        if (content != null && now != null && now.signature().equals(change.before())) {
+            var export =
+                    ClusterOperations.EXPORT
+                            .arguments()
+                            .with(Common.COMMAND_LINE, "-G, which was interrupted");
+            var call =
+                    new Call(
+                            export,
+                            new Caller(USER, Role.ADMIN, Caller.Origin.LOCAL),
+                            "/",
+                            Map.of(),
+                            reporter);
+            // --stop-modules is not repeated: it was meant for the modules of that moment.
+            Arguments<ClusterReceipt> options =
+                    ClusterDelivery.options(change.lock(), false)
+                            .with(ClusterOperations.SIGNATURE_BEFORE, change.before())
+                            .with(ClusterOperations.SIGNATURE_AFTER, content.signature());
+            new ClusterDelivery(call, options, this, change.delivery())
+                    .finish(
+                            change.nodes(),
+                            new NextSessions(home, now, content, here, USER, _ -> false),
+                            content);
         }
         ended(change.delivery());
-        return 0;
+        return true;
     }
 
     /** Reads the cluster that this change applies; null when a later change has taken its place. */
     private synchronized ClusterCommands.@Nullable Content content(Change change)
             throws IOException, CommandFailed {
         return change.equals(read()) ? ClusterCommands.unpack(zip) : null;
-    }
-
-    /**
-     * Makes the {@code -G} command that goes on with the change. It lacks {@code --stop-modules}:
-     * that word was meant for the modules of that moment.
-     */
-    private static Request command(Change change, ClusterCommands.Content content) {
-        var words = new ArrayList<>(List.of("-G", "text=-G, which was interrupted"));
-        words.add("before=" + change.before());
-        words.add("after=" + content.signature());
-        if (!change.lock().isEmpty()) {
-            words.add("lock=" + change.lock());
-        }
-        return Request.of(USER, words.toArray(String[]::new));
     }
 
     @Override

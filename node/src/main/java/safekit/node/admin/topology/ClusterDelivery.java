@@ -1,23 +1,29 @@
-package safekit.node.admin.link;
+package safekit.node.admin.topology;
 
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import safekit.api.Arguments;
 import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.Problem.Code;
+import safekit.api.catalog.ClusterOperations;
+import safekit.api.catalog.ControlOperations;
+import safekit.api.cluster.ClusterReceipt;
 import safekit.core.config.cluster.ClusterChange;
 import safekit.core.local.LocalMessage.Output;
 import safekit.core.local.LocalMessage.Request;
-import safekit.node.admin.command.ClusterVerbs;
+import safekit.node.admin.link.NodeSession;
+import safekit.node.admin.operation.Call;
 import safekit.node.cluster.ClusterCommands;
-import safekit.node.local.Answer;
 
 /**
  * Applies the cluster.xml that this node's administrator has edited on several nodes. First every
@@ -26,13 +32,11 @@ import safekit.node.local.Answer;
  * and stops its modules: they would go on alone, at the same addresses as those of the others.
  */
 final class ClusterDelivery {
-    private static final String TAKE = "cluster take";
-    private static final String MAY_LEAVE = "cluster mayleave";
-    private static final String LEAVE = "cluster deconfig";
-    private static final String RELEASE = "release=on";
+    private final Call call;
 
-    private final Request command;
-    private final Answer answer;
+    /** What every {@code cluster take} of this change carries. */
+    private final Arguments<ClusterReceipt> options;
+
     private final Progress progress;
     private final String delivery;
 
@@ -64,19 +68,27 @@ final class ClusterDelivery {
         void interrupted();
     }
 
-    /**
-     * @param command passes its options on to all nodes
-     */
-    ClusterDelivery(Request command, Answer answer, Progress progress) {
-        this(command, answer, progress, Long.toHexString(new SecureRandom().nextLong()));
+    ClusterDelivery(Call call, Arguments<ClusterReceipt> options, Progress progress) {
+        this(call, options, progress, Long.toHexString(new SecureRandom().nextLong()));
     }
 
-    /** Goes on with an earlier delivery, for which nodes may still be reserved. */
-    ClusterDelivery(Request command, Answer answer, Progress progress, String delivery) {
+    /** Continues an earlier change, for which nodes may still be reserved. */
+    ClusterDelivery(
+            Call call, Arguments<ClusterReceipt> options, Progress progress, String delivery) {
+        this.call = call;
+        this.options = options.with(ClusterOperations.CHANGE_ID, delivery);
         this.progress = progress;
         this.delivery = delivery;
-        this.command = command;
-        this.answer = answer;
+    }
+
+    /**
+     * @param lock {@code lock}, {@code unlock} or empty
+     */
+    static Arguments<ClusterReceipt> options(String lock, boolean stopModules) {
+        return ClusterOperations.RECEIVE
+                .arguments()
+                .with(ClusterOperations.LOCK, lock.isEmpty() ? null : lock)
+                .with(ClusterOperations.STOP_MODULES, stopModules);
     }
 
     /**
@@ -84,7 +96,7 @@ final class ClusterDelivery {
      *
      * @param named the nodes by the names that they have before
      */
-    int run(List<String> named, NextSessions sessions, ClusterCommands.Content content)
+    void run(List<String> named, NextSessions sessions, ClusterCommands.Content content)
             throws IOException, CommandFailed {
         ClusterChange change = sessions.change();
         var staying = new ArrayList<>(content.config().nodes());
@@ -104,7 +116,7 @@ final class ClusterDelivery {
             check(open, content);
             leave(leaving, open, content);
             warnOf(absent);
-            boolean byHand = content.inEffect() || command.arguments().contains("stopmodules=on");
+            boolean byHand = content.inEffect() || options.has(ClusterOperations.STOP_MODULES);
             apply(
                     open,
                     content,
@@ -113,7 +125,6 @@ final class ClusterDelivery {
                             : "this one goes on by itself; see how far: safekit cluster confinfo");
         }
         tellOthers(staying, change, content);
-        return 0;
     }
 
     /**
@@ -132,13 +143,13 @@ final class ClusterDelivery {
                 if (!superseded) {
                     throw refused;
                 }
-                answer.error(
+                call.warn(
                         "it is given up, because a node has a third cluster.xml. On the node"
                                 + " with the right cluster.xml run: safekit -H \"*\" -G");
                 return;
             }
             applyEach(open, content);
-            answer.line("it is finished on " + String.join(", ", open.all.keySet()));
+            call.step("it is finished on " + String.join(", ", open.all.keySet()));
         }
     }
 
@@ -175,9 +186,10 @@ final class ClusterDelivery {
      */
     void check(Sessions open, ClusterCommands.Content content) throws CommandFailed {
         for (Map.Entry<String, NodeSession> each : new TreeMap<>(open.all).entrySet()) {
-            if (!isDone(each, content, "check=on")) {
+            if (!isDone(each, take(content).with(ClusterOperations.RESERVE, true))) {
                 release(open, content);
                 throw new CommandFailed(
+                        Code.FAILED,
                         "%s does not take this cluster.xml: nothing is changed"
                                 .formatted(each.getKey()));
             }
@@ -185,17 +197,13 @@ final class ClusterDelivery {
     }
 
     private void release(Sessions open, ClusterCommands.Content content) {
-        String text = ClusterJoin.options(command).getOrDefault("text", "-G");
-        open.all
-                .entrySet()
-                .forEach(
-                        node ->
-                                isDone(
-                                        node,
-                                        content,
-                                        RELEASE,
-                                        "text=" + text + ", given up",
-                                        "rollback=on"));
+        String text = Objects.requireNonNullElse(call.find(Common.COMMAND_LINE), "-G");
+        Arguments<?> release =
+                take(content)
+                        .with(ClusterOperations.RELEASE, true)
+                        .with(Common.ROLLBACK, true)
+                        .with(Common.COMMAND_LINE, text + ", given up");
+        open.all.entrySet().forEach(node -> isDone(node, release));
     }
 
     /**
@@ -205,13 +213,14 @@ final class ClusterDelivery {
      */
     void apply(Sessions open, ClusterCommands.Content content, String advice)
             throws IOException, CommandFailed {
-        String lock = ClusterJoin.options(command).getOrDefault("lock", "");
+        String lock = options.text(ClusterOperations.LOCK);
         progress.begins(delivery, lock, List.copyOf(open.all.keySet()), content);
         try {
             applyEach(open, content);
         } catch (CommandFailed interrupted) {
             progress.interrupted();
             throw new CommandFailed(
+                    Code.FAILED,
                     "%s. When that node is well again, %s"
                             .formatted(interrupted.sentence(), advice));
         }
@@ -220,9 +229,10 @@ final class ClusterDelivery {
 
     private void applyEach(Sessions open, ClusterCommands.Content content) throws CommandFailed {
         for (Map.Entry<String, NodeSession> each : open.all.entrySet()) {
-            if (!isDone(each, content)) {
+            if (!isDone(each, take(content))) {
                 release(open, content);
                 throw new CommandFailed(
+                        Code.FAILED,
                         each.getKey() + " has not applied it, the nodes before it have");
             }
         }
@@ -230,8 +240,15 @@ final class ClusterDelivery {
 
     private void checkLeaving(Sessions leaving) throws CommandFailed {
         for (Map.Entry<String, NodeSession> each : leaving.all.entrySet()) {
-            if (!isDone(each, MAY_LEAVE)) {
+            if (!isDone(
+                    each,
+                    ClusterOperations.MAY_LEAVE
+                            .arguments()
+                            .with(
+                                    ClusterOperations.STOP_MODULES,
+                                    options.has(ClusterOperations.STOP_MODULES)))) {
                 throw new CommandFailed(
+                        Code.CONFLICT,
                         ("%1$s cannot leave the cluster: nothing is changed. By hand it leaves so: run on"
                                         + " %1$s safekit shutdown, then safekit cluster deconfig, and"
                                         + " then this command again")
@@ -243,44 +260,41 @@ final class ClusterDelivery {
     private void leave(Sessions leaving, Sessions staying, ClusterCommands.Content content)
             throws CommandFailed {
         for (Map.Entry<String, NodeSession> each : leaving.all.entrySet()) {
-            if (!isDone(each, "shutdown") || !isDone(each, LEAVE)) {
+            if (!isDone(each, ControlOperations.SHUTDOWN.arguments())
+                    || !isDone(each, ClusterOperations.DECONFIG.arguments())) {
                 release(staying, content);
                 throw new CommandFailed(
+                        Code.FAILED,
                         "%s has not left the cluster, and the other nodes keep theirs"
                                 .formatted(each.getKey()));
             }
-            answer.line(each.getKey() + " has left the cluster");
+            call.step(each.getKey() + " has left the cluster");
         }
     }
 
-    private boolean isDone(
-            Map.Entry<String, NodeSession> node, ClusterCommands.Content content, String... more) {
-        var words = new ArrayList<>(List.of(more));
-        words.add("delivery=" + delivery);
-        words.add("data=" + Base64.getEncoder().encodeToString(content.zip().toArray()));
-        return isDone(node, TAKE, words.toArray(String[]::new));
+    private Arguments<ClusterReceipt> take(ClusterCommands.Content content) {
+        return options.with(ClusterOperations.ZIP, content.zip().toArray());
     }
 
-    private boolean isDone(Map.Entry<String, NodeSession> node, String verb, String... more) {
-        var words = new ArrayList<>(List.of(verb));
-        words.addAll(command.arguments().subList(1, command.arguments().size()));
-        words.addAll(List.of(more));
-        var request =
-                new Request(command.user(), command.directory(), command.environment(), words);
+    private boolean isDone(Map.Entry<String, NodeSession> node, Arguments<?> step) {
+        Request request =
+                call.request(
+                        step.with(Common.IDENTITY, call.find(Common.IDENTITY))
+                                .with(Common.USER, call.find(Common.USER)));
         try {
             int code =
                     node.getValue().ask(request, NodeSession.named(node.getKey(), this::showOnce));
-            superseded |= code == ClusterVerbs.SUPERSEDED;
+            superseded |= code == ClusterReceipt.SUPERSEDED;
             return code == 0;
         } catch (IOException e) {
-            answer.error(node.getKey() + ": " + e.getMessage());
+            call.warn(node.getKey() + ": " + e.getMessage());
             return false;
         }
     }
 
     private void showOnce(Output output) {
         if (shown.add(output.text())) {
-            answer.pass(output);
+            NodeSession.relay(call).accept(output);
         }
     }
 
@@ -288,13 +302,12 @@ final class ClusterDelivery {
             List<String> done, ClusterChange change, ClusterCommands.Content content) {
         for (String node : content.config().nodes()) {
             if (change.coming().contains(node)) {
-                answer.error(
+                call.warn(
                         ("%1$s is new: run there safekit cluster invite, and type here the line that it"
                                         + " shows, with the name %1$s behind the code")
                                 .formatted(node));
             } else if (!done.contains(node)) {
-                answer.error(
-                        "%1$s does not have it yet; later: safekit -H %1$s -G".formatted(node));
+                call.warn("%1$s does not have it yet; later: safekit -H %1$s -G".formatted(node));
             }
         }
     }
@@ -306,7 +319,7 @@ final class ClusterDelivery {
     private void warnOf(Map<String, Boolean> absent) {
         absent.forEach(
                 (node, isOff) ->
-                        answer.error(
+                        call.warn(
                                 ("%s is no longer in the cluster and does not know it: its modules would"
                                                 + " serve beside the others. %s: safekit shutdown, then"
                                                 + " safekit cluster deconfig")

@@ -36,7 +36,7 @@ import safekit.node.local.Answer;
 import safekit.node.local.MessageChannel;
 
 /** node1 gives commands, and node2 listens on the loopback interface. */
-class NodeOrdersTest {
+class SeveralNodesTest {
     private static final byte[] KEY = key(1);
     private static final Home HOME = new Home(Path.of("/opt/safekit"), Path.of("/var/safekit"));
 
@@ -123,6 +123,7 @@ class NodeOrdersTest {
         return orders.run(
                 NodeNames.parse(nodes, config),
                 new Request("", "/tmp", Map.of("A", "b"), List.of("state", "module=db")),
+                SeveralNodes.Format.BANNERS,
                 new Answer(screen, () -> "anna"));
     }
 
@@ -256,18 +257,42 @@ class NodeOrdersTest {
     }
 
     @Test
-    void a_command_that_does_not_end_is_for_one_node() {
-        Answer.Handler nothing = (_, _) -> 0;
-        assertThatThrownBy(
-                        () ->
-                                new SeveralNodes(
-                                                new NodeSession.Opener(
-                                                        HOME, cluster(KEY), nothing, "anna"))
-                                        .run(
-                                                List.of("node1", "node2"),
-                                                Request.of("", "logview"),
-                                                new Answer(new Screen(), () -> "anna")))
-                .hasMessageContaining("safekit -H node1 logview");
+    void json_has_a_result_a_problem_or_the_text_of_an_older_version_for_each_node()
+            throws IOException, CommandFailed {
+        Answer.Handler here =
+                (_, answer) -> {
+                    answer.line("{\"value\":\"up\"}");
+                    return 0;
+                };
+        var several = new SeveralNodes(new NodeSession.Opener(HOME, cluster(KEY), here, "anna"));
+        var screen = new Screen();
+        Request request = Request.of("", "get");
+        int code =
+                several.run(
+                        List.of("node1", "node2"),
+                        request,
+                        SeveralNodes.Format.JSON,
+                        new Answer(screen, () -> "anna"));
+
+        assertThat(code).isEqualTo(4);
+        assertThat(screen)
+                .hasToString(
+                        """
+                {"nodes":[{"node":"node1","exitCode":0,"result":{"value":"up"}},\
+                {"node":"node2","exitCode":4,"text":"node2 did get\\n"}]}
+                """);
+
+        close();
+        var unreachable = new Screen();
+        code =
+                several.run(
+                        List.of("node2"),
+                        request,
+                        SeveralNodes.Format.JSON,
+                        new Answer(unreachable, () -> "anna"));
+
+        assertThat(code).isEqualTo(SeveralNodes.NOT_REACHED);
+        assertThat(unreachable.toString()).contains("\"problem\":{\"code\":\"UNREACHABLE\"");
     }
 
     @Test

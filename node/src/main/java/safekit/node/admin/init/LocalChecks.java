@@ -1,4 +1,4 @@
-package safekit.node.admin.command;
+package safekit.node.admin.init;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -7,64 +7,27 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
 import safekit.core.config.IpAddress;
 import safekit.core.config.module.OtherModule;
 import safekit.core.config.module.address.LocalAddress;
 import safekit.core.message.CommandText;
 import safekit.linux.net.AddressProbe;
-import safekit.node.admin.install.FreedDirectories;
 import safekit.node.admin.install.ModuleContexts;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.install.NewDirectory;
 import safekit.node.cluster.OwnNode;
-import safekit.node.disk.FileCounter;
 import safekit.node.home.Home;
-import safekit.node.local.Answer;
 
-/**
- * This node's part of {@code init}, which asks each node of the new module whether the answers of
- * the administrator fit there.
- */
-public final class InitVerbs {
+/** Checks whether the answers to {@code init}, given on any node, fit on this node. */
+public record LocalChecks(Home home, Modules modules) {
     private static final Duration PROBE = Duration.ofSeconds(1);
     private static final Duration SYSTEMCTL_TIMEOUT = Duration.ofSeconds(30);
-    private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(10);
 
-    private final Home home;
-    private final Modules modules;
-
-    public InitVerbs(Home home, Modules modules) {
-        this.home = home;
-        this.modules = modules;
-    }
-
-    public void register(Commands commands) {
-        commands.look("init check", this::check);
-        commands.look("init data", this::data);
-        commands.modify("init directory", this::directory);
-    }
-
-    /** Fails when one of the answers that are given does not fit on this node. */
-    private void check(Invocation call, Answer answer) throws IOException, CommandFailed {
-        if (call.has("module")) {
-            checkName(Modules.valid(call.module()));
-        }
-        if (call.has("ip")) {
-            checkAddress(call.text("ip"));
-        }
-        if (call.has("directory")) {
-            checkDirectory(call.text("directory"), call.has("makes"));
-        }
-        for (String service : call.text("services").split(",", -1)) {
-            if (!service.isBlank()) {
-                checkService(service.strip());
-            }
-        }
-    }
-
-    private void checkName(String name) throws IOException, CommandFailed {
+    public void checkName(String name) throws IOException, CommandFailed {
         if (modules.isInstalled(name)) {
             throw new CommandFailed(
+                    Code.CONFLICT,
                     ("the module %1$s exists and stays as it is: choose another name, or edit %2$s and"
                                     + " run safekit -H NODES -E %1$s")
                             .formatted(name, modules.required(name).userconfig()));
@@ -72,10 +35,10 @@ public final class InitVerbs {
     }
 
     /** Fails unless the address is free and lies in a network of this machine. */
-    private void checkAddress(String text) throws IOException, CommandFailed {
+    public void checkAddress(String text) throws IOException, CommandFailed {
         IpAddress address = IpAddress.parse(text);
         if (address == null) {
-            throw new CommandFailed("'%s' is no IP address".formatted(text));
+            throw new CommandFailed(Code.INVALID_ARGUMENT, "'%s' is no IP address".formatted(text));
         }
         List<LocalAddress> own = OwnNode.localAddresses();
         LocalAddress near =
@@ -87,6 +50,7 @@ public final class InitVerbs {
                         .orElseThrow(
                                 () ->
                                         new CommandFailed(
+                                                Code.INVALID_ARGUMENT,
                                                 "%s is in no network of this node, which has %s"
                                                         .formatted(text, networks(own))));
         refuseReserved(address, near.prefixLength());
@@ -95,6 +59,7 @@ public final class InitVerbs {
         AddressProbe.Answer found = AddressProbe.ask(List.of(target), List.of(), PROBE);
         if (mine || found instanceof AddressProbe.Taken) {
             throw new CommandFailed(
+                    Code.CONFLICT,
                     "%s is not free: %s has it"
                             .formatted(text, mine ? "this node" : "another machine"));
         }
@@ -106,6 +71,7 @@ public final class InitVerbs {
         boolean network = address.equals(address.network(prefix));
         if (!pointToPoint && (network || address.isBroadcast(prefix))) {
             throw new CommandFailed(
+                    Code.INVALID_ARGUMENT,
                     "%s is the %s address of %s/%d: choose an unused host address"
                             .formatted(
                                     address,
@@ -117,6 +83,7 @@ public final class InitVerbs {
             if (other.virtualAddresses().stream()
                     .anyMatch(each -> address.equals(each.literal()))) {
                 throw new CommandFailed(
+                        Code.CONFLICT,
                         "%s is not free: it is the virtual IP address of the module %s"
                                 .formatted(address, other.name()));
             }
@@ -140,20 +107,22 @@ public final class InitVerbs {
     /**
      * @param makes whether the directory may be missing, because {@code init} makes it
      */
-    private void checkDirectory(String text, boolean makes) throws IOException, CommandFailed {
+    public void checkDirectory(String text, boolean makes) throws IOException, CommandFailed {
         Path directory = Path.of(text);
         if (!directory.isAbsolute()) {
-            throw new CommandFailed("'%s' is no path that begins with /".formatted(text));
+            throw new CommandFailed(
+                    Code.INVALID_ARGUMENT, "'%s' is no path that begins with /".formatted(text));
         }
         if (!Files.isDirectory(directory) && !(makes && Files.notExists(directory))) {
             throw new CommandFailed(
+                    Code.NOT_FOUND,
                     "there is no directory %s: mkdir -p %s"
                             .formatted(directory, CommandText.shellWord(text)));
         }
         NewDirectory.check(home, modules, directory);
     }
 
-    private static void checkService(String service) throws IOException, CommandFailed {
+    public static void checkService(String service) throws IOException, CommandFailed {
         Process asked =
                 new ProcessBuilder("systemctl", "cat", "--", service)
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -163,11 +132,13 @@ public final class InitVerbs {
             if (!asked.waitFor(SYSTEMCTL_TIMEOUT)) {
                 asked.destroyForcibly();
                 throw new CommandFailed(
+                        Code.TIMEOUT,
                         "systemctl cat %s did not answer within %d s"
                                 .formatted(service, SYSTEMCTL_TIMEOUT.toSeconds()));
             }
             if (asked.exitValue() != 0) {
                 throw new CommandFailed(
+                        Code.NOT_FOUND,
                         "systemd has no service '%s': systemctl list-unit-files --type=service"
                                         .formatted(service)
                                 + " lists all");
@@ -175,22 +146,6 @@ public final class InitVerbs {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
-        }
-    }
-
-    /** Prints what this node has in the replicated directories of a module. */
-    private void data(Invocation call, Answer answer) throws IOException, CommandFailed {
-        String module = modules.requiredActive(call.module()).name();
-        List<Path> directories = FreedDirectories.of(modules.active(module));
-        answer.line(FileCounter.count(directories, COUNT_TIMEOUT).print());
-    }
-
-    /** Makes the directory that is to be replicated, if this node does not have it. */
-    private void directory(Invocation call, Answer answer) throws IOException, CommandFailed {
-        Path directory = Path.of(call.required("directory"));
-        if (!Files.isDirectory(directory)) {
-            Files.createDirectories(directory);
-            answer.line("made the directory " + directory);
         }
     }
 }

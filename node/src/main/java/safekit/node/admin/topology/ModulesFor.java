@@ -1,4 +1,4 @@
-package safekit.node.admin.link;
+package safekit.node.admin.topology;
 
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package safekit.node.admin.command;
+package safekit.node.admin.topology;
 
 import java.io.IOException;
 import java.util.List;
@@ -15,7 +15,7 @@ import safekit.node.cluster.Cluster;
 import safekit.node.cluster.SecondaryAddresses;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
-import safekit.node.local.Answer;
+import safekit.node.local.Reporter;
 import safekit.node.setup.KeptPair;
 
 /**
@@ -31,15 +31,16 @@ record ClusterEffects(Home home, Modules modules, List<String> running, @Nullabl
      * Warns the caller of each module that could not go on as before, and of addresses at risk.
      * Returns the running ones that would stop, with the reasons.
      */
-    Map<String, String> tell(ClusterConfig next, String ownNode, Answer answer) throws IOException {
+    Map<String, String> report(ClusterConfig next, String ownNode, Reporter reporter)
+            throws IOException {
         if (before != null) {
-            SecondaryAddresses.warnings(before, next, ownNode).forEach(answer::error);
+            SecondaryAddresses.warnings(before, next, ownNode).forEach(reporter::warn);
         }
         var stopped = new TreeMap<String, String>();
         of(next, ownNode)
                 .forEach(
                         (name, effect) -> {
-                            answer.error(sentence(name, effect));
+                            reporter.warn(sentence(name, effect));
                             boolean stops = effect.kind() == ClusterEffect.Kind.STOPS;
                             if (stops && running.contains(name)) {
                                 stopped.put(name, effect.why());

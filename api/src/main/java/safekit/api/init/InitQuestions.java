@@ -1,0 +1,17 @@
+package safekit.api.init;
+
+import java.util.List;
+import safekit.api.Printer;
+import safekit.api.Result;
+
+/** The questions that must be answered before a module can be created from a template. */
+public record InitQuestions(List<Question> questions) implements Result {
+    @Override
+    public void print(Printer out) {
+        for (Question each : questions) {
+            String option = each.key().equals("module") ? "-m" : "--" + each.key();
+            String usual = each.defaultAnswer().isEmpty() ? "" : " [" + each.defaultAnswer() + "]";
+            out.line("%-12s %s%s".formatted(option, each.text(), usual));
+        }
+    }
+}

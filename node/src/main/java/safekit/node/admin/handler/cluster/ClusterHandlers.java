@@ -1,0 +1,185 @@
+package safekit.node.admin.handler.cluster;
+
+import static safekit.api.catalog.ClusterOperations.CHANGE_ID;
+import static safekit.api.catalog.ClusterOperations.FILE;
+import static safekit.api.catalog.ClusterOperations.LOCK;
+import static safekit.api.catalog.ClusterOperations.RELEASE;
+import static safekit.api.catalog.ClusterOperations.RESERVE;
+import static safekit.api.catalog.ClusterOperations.SIGNATURE_AFTER;
+import static safekit.api.catalog.ClusterOperations.SIGNATURE_BEFORE;
+import static safekit.api.catalog.ClusterOperations.STOP_MODULES;
+import static safekit.api.catalog.ClusterOperations.ZIP;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
+import safekit.api.catalog.ClusterOperations;
+import safekit.api.cluster.ClusterCheck;
+import safekit.api.cluster.ClusterModules;
+import safekit.api.cluster.ClusterReceipt;
+import safekit.api.cluster.ClusterSignatures;
+import safekit.core.compare.Difference;
+import safekit.core.farm.MemberTable;
+import safekit.core.message.CommandText;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.supervision.Supervisor;
+import safekit.node.admin.table.KnownNodes;
+import safekit.node.admin.topology.LocalClusterChange;
+import safekit.node.admin.topology.LocalClusterChange.Options;
+import safekit.node.cluster.Cluster;
+import safekit.node.cluster.ClusterCommands;
+import safekit.node.disk.DurableFile;
+import safekit.node.home.Home;
+import safekit.node.local.CollectedReports;
+
+/** Shows and changes the cluster configuration of this node. */
+public record ClusterHandlers(
+        Home home,
+        ClusterCommands cluster,
+        LocalClusterChange change,
+        Supervisor supervisor,
+        KnownNodes nodes) {
+    /** The id under which {@code cluster config} reserves this node. */
+    private static final String LOCAL_CHANGE = "";
+
+    public void register(Handlers handlers) {
+        handlers.addAction(ClusterOperations.CONFIG, this::config);
+        handlers.addAction(ClusterOperations.DECONFIG, _ -> deconfig());
+        handlers.addAction(ClusterOperations.GENKEY, call -> cluster.key(true, call));
+        handlers.addAction(ClusterOperations.DELKEY, call -> cluster.key(false, call));
+        handlers.add(ClusterOperations.RECEIVE, this::receive);
+        handlers.addAction(ClusterOperations.MAY_LEAVE, this::mayLeave);
+        handlers.add(ClusterOperations.CONFCHECK, this::confcheck);
+        handlers.add(ClusterOperations.CONFINFO, _ -> signatures());
+        handlers.add(ClusterOperations.STATE, _ -> modules());
+    }
+
+    private void config(Call call) throws IOException, CommandFailed {
+        String lock = call.text(LOCK);
+        String file = call.text(FILE);
+        String forced =
+                "safekit cluster config%s%s --stop-modules"
+                        .formatted(
+                                lock.isEmpty() ? "" : " " + lock,
+                                file.isEmpty() ? "" : " " + CommandText.shellWord(file));
+        change.reserve(LOCAL_CHANGE, call.author());
+        try {
+            change.apply(
+                    call.has(FILE) ? call.path(FILE) : null,
+                    new Options(lock, call.has(STOP_MODULES), forced),
+                    call);
+        } finally {
+            change.release(LOCAL_CHANGE);
+        }
+    }
+
+    private ClusterReceipt receive(Call call) throws IOException, CommandFailed {
+        String changeId = call.get(CHANGE_ID);
+        if (call.has(RELEASE)) {
+            change.release(changeId);
+            return new ClusterReceipt(false);
+        }
+        if (call.has(SIGNATURE_BEFORE) && !signature().equals(call.get(SIGNATURE_BEFORE))) {
+            return new ClusterReceipt(!signature().equals(call.text(SIGNATURE_AFTER)));
+        }
+        change.reserve(changeId, call.author());
+        var options =
+                new Options(
+                        call.text(LOCK),
+                        call.has(STOP_MODULES),
+                        "safekit -H NODES -G --stop-modules");
+        Path zip = Files.createTempFile(home.cluster(), "delivered", ".zip");
+        try {
+            DurableFile.writePrivately(zip, call.get(ZIP));
+            if (call.has(RESERVE)) {
+                change.checkZip(zip, options, call);
+            } else {
+                change.apply(zip, options, call);
+                change.release(changeId);
+            }
+            return new ClusterReceipt(false);
+        } finally {
+            Files.deleteIfExists(zip);
+        }
+    }
+
+    private String signature() throws CommandFailed {
+        Cluster waiting = cluster.waiting();
+        return (waiting == null ? cluster.required() : waiting).signature();
+    }
+
+    private void mayLeave(Call call) throws CommandFailed {
+        List<String> running = supervisor.running();
+        if (!running.isEmpty() && !call.has(STOP_MODULES)) {
+            throw new CommandFailed(Code.CONFLICT, "it would stop " + String.join(", ", running))
+                    .advise("%s does so", "safekit -H NODES -G --stop-modules");
+        }
+    }
+
+    private void deconfig() throws IOException, CommandFailed {
+        List<String> running = supervisor.running();
+        if (!running.isEmpty()) {
+            throw new CommandFailed(Code.CONFLICT, "modules are running")
+                    .because(String.join(", ", running))
+                    .advise("stop them first with %s", "safekit shutdown");
+        }
+        cluster.deconfig();
+        supervisor.clusterChanged(false);
+    }
+
+    private ClusterCheck confcheck(Call call) throws IOException, CommandFailed {
+        var findings = new CollectedReports();
+        try {
+            change.checkXml(call.path(FILE), findings);
+        } catch (CommandFailed invalid) {
+            findings.lines().forEach(call::warn);
+            throw invalid;
+        }
+        return new ClusterCheck(findings.lines());
+    }
+
+    private ClusterSignatures signatures() throws IOException, CommandFailed {
+        var rows = new ArrayList<ClusterSignatures.Node>();
+        for (MemberTable table : nodes.tables()) {
+            MemberTable.Confinfo each = table.confinfo();
+            rows.add(
+                    new ClusterSignatures.Node(
+                            each.node(), each.signature(), date(each.date()), each.locked()));
+        }
+        return new ClusterSignatures(rows, nodes.silent());
+    }
+
+    private ClusterModules modules() throws IOException, CommandFailed {
+        var rows = new ArrayList<ClusterModules.Entry>();
+        for (MemberTable table : nodes.tables()) {
+            for (MemberTable.Module each : table.modules()) {
+                rows.add(
+                        new ClusterModules.Entry(
+                                table.confinfo().node(),
+                                each.name(),
+                                each.mode().word(),
+                                each.id(),
+                                date(each.date()),
+                                each.signature()));
+            }
+        }
+        return new ClusterModules(
+                rows, nodes.silent(), nodes.differences().stream().map(Difference::text).toList());
+    }
+
+    private static String date(long epochSeconds) {
+        var time =
+                LocalDateTime.ofInstant(
+                        Instant.ofEpochSecond(epochSeconds), ZoneId.systemDefault());
+        return DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(time);
+    }
+}

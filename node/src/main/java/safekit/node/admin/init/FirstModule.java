@@ -1,0 +1,188 @@
+package safekit.node.admin.init;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.Problem.Code;
+import safekit.api.catalog.InitOperations;
+import safekit.api.catalog.ModuleOperations;
+import safekit.api.catalog.MonitoringOperations;
+import safekit.api.init.InitOutcome;
+import safekit.api.init.Question;
+import safekit.core.config.cluster.Lan;
+import safekit.core.config.module.FilledTemplate;
+import safekit.node.admin.delivery.ModuleDelivery;
+import safekit.node.admin.install.Installation;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.link.NodeSession;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.topology.Topology;
+import safekit.node.cluster.Cluster;
+import safekit.node.cluster.ClusterCommands;
+import safekit.node.disk.DurableFile;
+import safekit.node.home.Home;
+import safekit.node.local.Answer;
+
+/**
+ * Creates a module from a template and applies it on all its nodes, after creating a cluster if
+ * there is none. Nothing that exists is replaced, and nothing is started.
+ *
+ * @param here runs a request on this node
+ */
+public record FirstModule(
+        Home home,
+        ClusterCommands clusters,
+        Topology topology,
+        Answer.Handler here,
+        ModuleDelivery delivery) {
+    /** Reads the template and the answers of a call. */
+    public InitAnswers answers(Call call) throws IOException, CommandFailed {
+        var given = new LinkedHashMap<String, String>();
+        for (String word : call.arguments().words()) {
+            String[] pair = word.split("=", 2);
+            if (pair.length == 2) {
+                given.put(pair[0], pair[1]);
+            }
+        }
+        String xml = new Installation(home, new Modules(home)).template(template(call));
+        return new InitAnswers(home, clusters, here, call.caller().user(), given, xml);
+    }
+
+    private static String template(Call call) throws CommandFailed {
+        if (call.has(InitOperations.FILE)) {
+            return call.get(InitOperations.FILE);
+        }
+        String name = call.get(InitOperations.TEMPLATE);
+        if (name.contains("/")) {
+            throw new CommandFailed(
+                    Code.INVALID_ARGUMENT,
+                    "'%s' is not the file name of a template".formatted(name));
+        }
+        return name;
+    }
+
+    /** Creates the module. All questions must be answered. */
+    public InitOutcome create(Call call) throws IOException, CommandFailed {
+        InitAnswers answers = answers(call);
+        requireComplete(answers, call);
+        if (answers.needsCluster()) {
+            topology.join(answers.address("node").toString(), answers.text("code"), "", call);
+        }
+        Cluster cluster = clusters.required();
+        try {
+            for (String key : answers.keys()) {
+                answers.check(key);
+            }
+        } catch (InitAnswers.Wrong wrong) {
+            throw new CommandFailed(Code.INVALID_ARGUMENT, wrong.why());
+        }
+        String module = answers.text("module");
+        List<String> nodes = answers.nodes(cluster);
+        try (NodeSession own = NodeSession.here(here, call.caller().user())) {
+            install(own, answers, cluster, call);
+            // The module exists now, so what the health check finds does not fail the command.
+            var healthcheck =
+                    MonitoringOperations.HEALTHCHECK.arguments().with(Common.MODULE, module);
+            int _ = own.ask(call.request(healthcheck), NodeSession.relay(call));
+        }
+        return InitOutcome.finished(nextSteps(module, nodes, answers, call));
+    }
+
+    private static void requireComplete(InitAnswers answers, Call call) throws CommandFailed {
+        List<Question> unanswered = answers.unanswered();
+        if (!unanswered.isEmpty()) {
+            Question missing = unanswered.getFirst();
+            String option = missing.key().equals("module") ? "-m" : "--" + missing.key();
+            throw new CommandFailed(Code.INVALID_ARGUMENT, "init needs " + option)
+                    .because(missing.text());
+        }
+        if (!call.has(InitOperations.YES)) {
+            throw new CommandFailed(Code.INVALID_ARGUMENT, "init needs --yes")
+                    .because("nobody has confirmed the answers");
+        }
+    }
+
+    /** Installs and configures the module, and removes it again if that fails. */
+    private void install(NodeSession own, InitAnswers answers, Cluster cluster, Call call)
+            throws IOException, CommandFailed {
+        String module = answers.text("module");
+        List<String> nodes = answers.nodes(cluster);
+        var install = ModuleOperations.INSTALL.arguments().with(Common.MODULE, module);
+        String _ = own.call(call.request(install.with(ModuleOperations.ARCHIVE, template(call))));
+        try {
+            DurableFile.write(home.module(module).userconfig(), filled(answers, cluster, nodes));
+            createDirectories(nodes, cluster, answers.directories(), call);
+            var _ = delivery.deliverToAll(nodes, module, call);
+        } catch (IOException | CommandFailed failed) {
+            call.warn("The module %s is removed again, because:".formatted(module));
+            var uninstall = ModuleOperations.UNINSTALL.arguments().with(Common.MODULE, module);
+            try {
+                String _ = own.call(call.request(uninstall.with(ModuleOperations.DISCARD, true)));
+            } catch (CommandFailed notRemoved) {
+                call.warn("Error: " + failed.getMessage());
+                throw notRemoved;
+            }
+            throw failed;
+        }
+    }
+
+    private void createDirectories(
+            List<String> nodes, Cluster cluster, List<String> directories, Call call)
+            throws IOException, CommandFailed {
+        var sessions = new NodeSession.Opener(home, cluster, here, call.caller().user());
+        for (String node : nodes) {
+            if (!sessions.isHere(node)) {
+                try (NodeSession session = sessions.open(node)) {
+                    for (String directory : directories) {
+                        var create =
+                                InitOperations.CREATE_DIRECTORY
+                                        .arguments()
+                                        .with(InitOperations.DIRECTORY, directory);
+                        InitAnswers.callOn(node, session, call.request(create));
+                    }
+                }
+            }
+        }
+    }
+
+    /** The template with the answers, and for a mirror with the networks that join its nodes. */
+    private static String filled(InitAnswers answers, Cluster cluster, List<String> nodes)
+            throws CommandFailed {
+        String xml = answers.xml();
+        String text = FilledTemplate.with(xml, "SERVICES", answers.services());
+        if (FilledTemplate.has(xml, "VIRTUAL_IP")) {
+            text = FilledTemplate.with(text, "VIRTUAL_IP", answers.address("ip").toString());
+        }
+        if (FilledTemplate.has(xml, "DIRECTORY")) {
+            text = FilledTemplate.withDirectories(text, answers.directories());
+        }
+        List<String> lans =
+                cluster.config().lans().stream()
+                        .filter(lan -> nodes.stream().allMatch(node -> lan.node(node) != null))
+                        .map(Lan::name)
+                        .toList();
+        return answers.mirror() && !lans.equals(List.of("default"))
+                ? FilledTemplate.onLans(text, lans)
+                : text;
+    }
+
+    private List<String> nextSteps(
+            String module, List<String> nodes, InitAnswers answers, Call call)
+            throws CommandFailed {
+        String all = String.join(",", nodes);
+        var lines = new ArrayList<String>();
+        lines.add(
+                "To change it: edit %s, then run safekit -H %s -E %s"
+                        .formatted(home.module(module).userconfig(), all, module));
+        if (!answers.mirror()) {
+            lines.add("Start it:");
+            lines.add("    safekit -H \"%s\" start -m %s".formatted(all, module));
+        } else if (!call.has(InitOperations.DIALOG)) {
+            lines.addAll(new SourceQuestion(answers, call).conclusion());
+        }
+        return lines;
+    }
+}

@@ -1,0 +1,76 @@
+package safekit.node.admin.init;
+
+import java.util.List;
+import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
+import safekit.api.catalog.InitOperations;
+import safekit.api.init.InitOutcome;
+import safekit.api.init.Question;
+import safekit.core.init.TypedAnswers;
+import safekit.node.admin.operation.Call;
+
+/**
+ * One step of the command line's dialog. It checks the last answer and chooses the next question.
+ * The {@code safekit} command sends all answers again with each step, so nothing is kept here.
+ */
+public record InitDialog(InitAnswers answers, Call call) {
+    private static final String CONFIRMATION = InitOperations.CONFIRMATION.key();
+
+    public InitOutcome step() throws CommandFailed {
+        String asked = call.text(InitOperations.ASKED);
+        if (call.has(InitOperations.CREATED)) {
+            return answers.mirror()
+                    ? new SourceQuestion(answers, call).step(asked)
+                    : InitOutcome.finished(List.of());
+        }
+        if (asked.equals(CONFIRMATION)) {
+            return confirmation(call.text(InitOperations.CONFIRMATION));
+        }
+        List<Question> unanswered = answers.unanswered();
+        boolean confirmed = call.has(InitOperations.CONFIRMATION);
+        List<String> typed = List.of(call.text(InitOperations.TYPED).split(",", -1));
+        try {
+            for (String key : answers.keys()) {
+                // Answers that were given as options are checked before the confirmation.
+                if (key.equals(asked)
+                        || (unanswered.isEmpty() && !confirmed && !typed.contains(key))) {
+                    answers.check(key);
+                }
+            }
+        } catch (InitAnswers.Wrong wrong) {
+            return askAgain(wrong);
+        }
+        if (!unanswered.isEmpty()) {
+            return InitOutcome.asking(unanswered.getFirst(), List.of());
+        }
+        return confirmed ? InitOutcome.finished(List.of()) : askConfirmation();
+    }
+
+    private InitOutcome confirmation(String typed) {
+        if (TypedAnswers.isNo(typed)) {
+            return new InitOutcome(null, List.of(), true);
+        }
+        if (TypedAnswers.isYes(typed)) {
+            return InitOutcome.finished(List.of());
+        }
+        call.warn("answer yes or no");
+        return askConfirmation();
+    }
+
+    private InitOutcome askConfirmation() {
+        String text =
+                "Make the module %s on its nodes? It is not started yet"
+                        .formatted(answers.text("module"));
+        return InitOutcome.asking(new Question(CONFIRMATION, text, "yes"), List.of());
+    }
+
+    private InitOutcome askAgain(InitAnswers.Wrong wrong) throws CommandFailed {
+        for (Question question : answers.questions()) {
+            if (question.key().equals(wrong.key())) {
+                call.warn(wrong.why());
+                return InitOutcome.asking(question, List.of());
+            }
+        }
+        throw new CommandFailed(Code.INVALID_ARGUMENT, wrong.why());
+    }
+}

@@ -1,0 +1,101 @@
+package safekit.node.admin.init;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.catalog.InitOperations;
+import safekit.api.init.InitOutcome;
+import safekit.api.init.Question;
+import safekit.core.init.DataSummary;
+import safekit.core.init.FirstStart;
+import safekit.core.init.TypedAnswers;
+import safekit.node.admin.link.NodeSession;
+import safekit.node.cluster.Cluster;
+import safekit.node.local.Reporter;
+
+/**
+ * The last step of {@code init} for a mirror: shows what each node has, finds out which one is the
+ * source, and prints the commands that start the mirror from there.
+ */
+final class SourceQuestion {
+    private static final String KEY = "source";
+
+    private final InitAnswers answers;
+    private final Reporter reporter;
+    private final List<String> nodes;
+    private final FirstStart start;
+
+    /** Asks the nodes what they have. The module must be configured on them. */
+    SourceQuestion(InitAnswers answers, Reporter reporter) throws CommandFailed {
+        this.answers = answers;
+        this.reporter = reporter;
+        Cluster cluster = answers.clusters().required();
+        nodes = answers.nodes(cluster);
+        var sessions =
+                new NodeSession.Opener(answers.home(), cluster, answers.here(), answers.user());
+        var data = new LinkedHashMap<String, DataSummary>();
+        for (String node : nodes) {
+            data.put(node, summary(sessions, node));
+        }
+        start = new FirstStart(answers.text("module"), cluster.ownNode(), data);
+    }
+
+    private DataSummary summary(NodeSession.Opener sessions, String node) {
+        var count =
+                InitOperations.COUNT_DATA.arguments().with(Common.MODULE, answers.text("module"));
+        try (NodeSession session = sessions.open(node)) {
+            String line = session.call(answers.request(count)).strip();
+            DataSummary summary = DataSummary.parse(line);
+            if (summary == null) {
+                throw new IOException("unexpected answer: " + line);
+            }
+            return summary;
+        } catch (IOException | CommandFailed failed) {
+            reporter.warn(
+                    "Warning: %s cannot count its files: %s".formatted(node, failed.getMessage()));
+            return DataSummary.UNKNOWN;
+        }
+    }
+
+    /** The table and the commands, without a question. */
+    List<String> conclusion() throws CommandFailed {
+        var lines = new ArrayList<>(start.table());
+        lines.addAll(start.instructions(source()));
+        return lines;
+    }
+
+    /**
+     * Does one step of the dialog.
+     *
+     * @param asked the key of the question that was answered last
+     */
+    InitOutcome step(String asked) throws CommandFailed {
+        var question =
+                new Question(
+                        KEY,
+                        "Source node, whose data is copied to the other one",
+                        start.defaultSource());
+        if (!asked.equals(KEY)) {
+            return answers.given().containsKey(KEY)
+                    ? InitOutcome.finished(conclusion())
+                    : InitOutcome.asking(question, start.table());
+        }
+        try {
+            return InitOutcome.finished(start.instructions(source()));
+        } catch (CommandFailed wrong) {
+            reporter.warn(wrong.sentence());
+            return InitOutcome.asking(question, List.of());
+        }
+    }
+
+    /** The chosen node. "yes" accepts the default: a script may answer everything with it. */
+    private String source() throws CommandFailed {
+        String typed = answers.text(KEY);
+        boolean byDefault =
+                typed.isEmpty() || (TypedAnswers.isYes(typed) && !nodes.contains(typed));
+        return byDefault ? start.defaultSource() : answers.source(nodes);
+    }
+}

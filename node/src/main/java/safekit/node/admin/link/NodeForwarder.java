@@ -1,0 +1,51 @@
+package safekit.node.admin.link;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import safekit.api.Arguments;
+import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.Operation;
+import safekit.api.Problem.Code;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Forwarder;
+import safekit.node.cluster.Cluster;
+import safekit.node.cluster.ClusterCommands;
+import safekit.node.home.Home;
+import safekit.node.local.Answer;
+
+/** Forwards a call to the nodes that its {@code -H} option names. */
+public record NodeForwarder(Home home, ClusterCommands clusters, Answer.Handler here)
+        implements Forwarder {
+    /** Released versions print a banner before each node's JSON for these. */
+    private static final Set<String> JSON_WITH_BANNERS = Set.of("status", "healthcheck");
+
+    @Override
+    public int forward(Call call, Answer answer) throws IOException, CommandFailed {
+        Cluster cluster = clusters.required();
+        List<String> nodes = NodeNames.parse(call.get(Common.NODES), cluster.config());
+        String name = call.operation().name();
+        boolean stream = call.operation().kind() == Operation.Kind.STREAM;
+        if (stream && nodes.size() > 1) {
+            throw new CommandFailed(
+                            Code.INVALID_ARGUMENT,
+                            name + " does not end, so it follows one node only")
+                    .advise("%s", "safekit -H %s %s".formatted(nodes.getFirst(), name));
+        }
+        boolean json = call.get(Common.OUTPUT).equals("json") && !JSON_WITH_BANNERS.contains(name);
+        Arguments<?> forwarded =
+                call.arguments()
+                        .with(Common.NODES, null)
+                        .with(
+                                Common.TERMINAL,
+                                call.has(Common.TERMINAL) && nodes.size() == 1 && !json);
+        var several =
+                new SeveralNodes(new NodeSession.Opener(home, cluster, here, call.caller().user()));
+        var format =
+                !json
+                        ? SeveralNodes.Format.BANNERS
+                        : stream ? SeveralNodes.Format.UNCHANGED : SeveralNodes.Format.JSON;
+        return several.run(nodes, call.request(forwarded), format, answer);
+    }
+}

@@ -1,0 +1,179 @@
+package safekit.node.admin.topology;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
+import safekit.core.local.LocalMessage.Request;
+import safekit.core.mirror.Command;
+import safekit.core.mirror.Order;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.supervision.Supervisor;
+import safekit.node.cluster.ClusterCommands;
+import safekit.node.home.Home;
+import safekit.node.local.Reporter;
+import safekit.node.order.OrderWords;
+
+/** Applies another cluster configuration on this node and tells its modules. Thread-safe. */
+public final class LocalClusterChange {
+    private final Home home;
+    private final ClusterCommands cluster;
+    private final Modules modules;
+    private final Supervisor supervisor;
+    private final AtomicReference<@Nullable Reservation> reserved = new AtomicReference<>();
+
+    /**
+     * How to treat a new configuration.
+     *
+     * @param lock {@code lock}, {@code unlock} or empty
+     * @param stopModules whether running modules that cannot continue may be stopped
+     * @param forcedCommand the command that would apply it even then, for the advice
+     */
+    public record Options(String lock, boolean stopModules, String forcedCommand) {}
+
+    /** Reserves this node for the administrator who is giving all nodes another cluster.xml. */
+    private record Reservation(String changeId, String author, long since) {
+        /** It expires, so that a node that died meanwhile does not block the others forever. */
+        boolean isValid() {
+            return System.nanoTime() - since < TimeUnit.MINUTES.toNanos(2);
+        }
+    }
+
+    public LocalClusterChange(
+            Home home, ClusterCommands cluster, Modules modules, Supervisor supervisor) {
+        this.home = home;
+        this.cluster = cluster;
+        this.modules = modules;
+        this.supervisor = supervisor;
+    }
+
+    /** Keeps other changes out until this one is released. Fails if another one is under way. */
+    public void reserve(String changeId, String author) throws CommandFailed {
+        var mine = new Reservation(changeId, author, System.nanoTime());
+        Reservation holder =
+                reserved.updateAndGet(
+                        now ->
+                                now == null || now.changeId().equals(changeId) || !now.isValid()
+                                        ? mine
+                                        : now);
+        if (holder != null && !holder.changeId().equals(changeId)) {
+            throw new CommandFailed(
+                            Code.BUSY,
+                            holder.author() + " gives the nodes another cluster.xml just now")
+                    .advise("try again when that has ended");
+        }
+    }
+
+    public void release(String changeId) {
+        reserved.updateAndGet(now -> now != null && now.changeId().equals(changeId) ? null : now);
+    }
+
+    /** Fails if {@link #apply} would fail with this cluster.zip of another node. */
+    public void checkZip(Path zip, Options options, Reporter reporter)
+            throws IOException, CommandFailed {
+        ClusterEffects effects = effects();
+        cluster.check(
+                zip,
+                options.lock(),
+                (next, ownNode) -> refuseStops(options, effects.report(next, ownNode, reporter)),
+                reporter);
+    }
+
+    /** Fails if the file is invalid, and warns of what it would do to the modules. */
+    public void checkXml(Path file, Reporter reporter) throws IOException, CommandFailed {
+        ClusterEffects effects = effects();
+        cluster.confcheck(
+                file,
+                (next, ownNode) -> {
+                    if (!effects.report(next, ownNode, reporter).isEmpty()) {
+                        reporter.warn("safekit cluster config refuses this while they run");
+                    }
+                },
+                reporter);
+    }
+
+    /**
+     * @param file null for the cluster.xml in place
+     */
+    public void apply(@Nullable Path file, Options options, Reporter reporter)
+            throws IOException, CommandFailed {
+        ClusterEffects effects = effects();
+        var stopped = new TreeMap<String, String>();
+        cluster.config(
+                file,
+                options.lock(),
+                (next, ownNode) -> {
+                    stopped.putAll(effects.report(next, ownNode, reporter));
+                    refuseStops(options, stopped);
+                },
+                reporter);
+        supervisor.clusterChanged(true);
+        for (Map.Entry<String, String> each : stopped.entrySet()) {
+            stop(each.getKey(), "the cluster does not fit the module any more: " + each.getValue());
+        }
+        for (String module : effects.running()) {
+            if (!stopped.containsKey(module)) {
+                move(module, reporter);
+            }
+        }
+        supervisor.settings().sight().changed();
+    }
+
+    private ClusterEffects effects() {
+        return new ClusterEffects(home, modules, supervisor.running(), cluster.current());
+    }
+
+    private static void refuseStops(Options options, Map<String, String> stopped)
+            throws CommandFailed {
+        if (!stopped.isEmpty() && !options.stopModules()) {
+            throw new CommandFailed(
+                            Code.CONFLICT, "it would stop " + String.join(", ", stopped.keySet()))
+                    .because("nothing is changed")
+                    .advise("%s applies it all the same", options.forcedCommand());
+        }
+    }
+
+    /** Tells a running module about the new cluster, and reports whether it will use it. */
+    private void move(String module, Reporter reporter) {
+        var reason = new StringBuilder();
+        int code;
+        try {
+            code =
+                    supervisor
+                            .questions()
+                            .ask(
+                                    module,
+                                    Request.of("safeadmin", "cluster"),
+                                    output -> reason.append(output.text()));
+        } catch (IOException notListeningYet) {
+            code = 0; // The module is told again with each pulse.
+        }
+        if (code != 0) {
+            // The cluster is applied, so the module's refusal is no failure of this command.
+            String why = reason.toString().replaceFirst("^Error: ", "").strip();
+            reporter.warn(
+                    "Warning: the module %s cannot use this cluster yet: %s"
+                            .formatted(module, why));
+        }
+        String what =
+                code == 0
+                        ? "uses this cluster as soon as all its running nodes have it"
+                        : "goes on in the cluster before this one";
+        reporter.step("The module %s %s".formatted(module, what));
+    }
+
+    private void stop(String module, String why) throws IOException {
+        supervisor.questions().awaitProcess(module);
+        if (!supervisor.runs(module)) {
+            return;
+        }
+        Request order = OrderWords.request(Order.by("safeadmin", Command.stop));
+        supervisor.questions().ask(module, Request.of("safeadmin", "printe", why), _ -> {});
+        supervisor.questions().ask(module, order, _ -> {});
+    }
+}
