@@ -1,7 +1,9 @@
 package safekit.replication;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import safekit.core.generation.Tuple;
+import safekit.core.replication.Extents;
 import safekit.replication.primary.ChangeLog;
 import safekit.replication.primary.Sender;
 import safekit.replication.reintegration.CopyEstimator;
@@ -20,6 +22,9 @@ public final class Inquiries {
     private final Verifications verifications;
     private final Supplier<String> verify;
     private final CopyEstimator estimate;
+
+    /** Whether the size of the current verification is being counted, or has been. */
+    private final AtomicBoolean counted = new AtomicBoolean();
 
     /**
      * Prepares to answer from these parts of one {@link ReplicationEngine}.
@@ -58,7 +63,18 @@ public final class Inquiries {
 
     /** Asks the primary to compare everything. Returns why it cannot be asked, or an empty text. */
     public String verify() {
+        counted.set(false);
         return verify.get();
+    }
+
+    /** How far the verification has come. The first call begins to count the files to compare. */
+    public CopyProgress verificationProgress() {
+        if (!counted.getAndSet(true)) {
+            var all = new Extents();
+            all.addEverything();
+            estimate.begin(all);
+        }
+        return verifications.found().progress(estimate.count());
     }
 
     /** What the verification has found, with the differences from this number on. */

@@ -2,6 +2,8 @@ package safekit.replication.secondary;
 
 import java.util.ArrayList;
 import java.util.List;
+import safekit.replication.settings.CopyEstimate;
+import safekit.replication.settings.CopyProgress;
 import safekit.replication.settings.Verification;
 import safekit.replication.settings.Verification.Difference;
 import safekit.replication.settings.Verification.Phase;
@@ -19,6 +21,7 @@ public final class FoundDifferences {
     private long count;
     private long files;
     private long bytes;
+    private long begunNanos;
     private String problem = "";
 
     /** Begins a verification. Returns its number, or 0 while another one runs. */
@@ -32,7 +35,30 @@ public final class FoundDifferences {
         files = 0;
         bytes = 0;
         problem = "";
+        begunNanos = System.nanoTime();
         return ++number;
+    }
+
+    /**
+     * Counts what has been compared so far. {@link #done} replaces it with the primary's numbers.
+     */
+    public synchronized void compared(long moreFiles, long moreBytes) {
+        if (phase == Phase.RUNNING) {
+            files += moreFiles;
+            bytes += moreBytes;
+        }
+    }
+
+    /** How far the verification has come, given the size of all the data. */
+    public synchronized CopyProgress progress(CopyEstimate total) {
+        boolean known = total.done() && total.problem().isEmpty();
+        return new CopyProgress(
+                phase == Phase.RUNNING,
+                bytes,
+                known ? total.bytes() : -1,
+                files,
+                known ? total.files() : -1,
+                (System.nanoTime() - begunNanos) / 1e9);
     }
 
     public synchronized void differs(Difference difference) {

@@ -50,6 +50,9 @@ final class TreeComparison {
      * stands for a block.
      */
     BitSet file(Operation.VerifyFile v) {
+        if (!v.again() && v.name().isPresent()) {
+            report.compared(v.offset() == 0 ? 1 : 0, length(v));
+        }
         return tried(() -> compareFile(v), v.directory(), v.name(), v.again());
     }
 
@@ -163,10 +166,15 @@ final class TreeComparison {
         }
     }
 
+    /** The number of bytes that the digests cover. */
+    private static int length(Operation.VerifyFile v) {
+        return Math.clamp(v.size() - v.offset(), 0, v.digests().count() * v.blockSize());
+    }
+
     private BitSet blocks(Operation.VerifyFile v, FileId file) throws IOException {
-        int length = Math.clamp(v.size() - v.offset(), 0, v.digests().count() * v.blockSize());
+
         try (TreeAccess.OpenFile open = tree.open(file, false)) {
-            Digests mine = zones.digests(open, v.offset(), length, v.blockSize());
+            Digests mine = zones.digests(open, v.offset(), length(v), v.blockSize());
             return BlockCompare.differing(v.digests(), mine);
         }
     }

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import safekit.core.generation.Tuple;
 import safekit.replication.Inquiries;
 import safekit.replication.settings.CopyEstimate;
+import safekit.replication.settings.CopyProgress;
 import safekit.replication.settings.Verification;
 
 /**
@@ -43,6 +44,7 @@ final class DataAnswers {
     String begin(DataQuestion question) {
         return switch (question) {
             case RFSVERIFY -> engine.verify();
+            case RFSVERIFY_PROGRESS -> "";
             case RFSDIFF -> {
                 engine.beginEstimate(tuple.get());
                 yield "";
@@ -53,6 +55,10 @@ final class DataAnswers {
     DataAnswer answer(DataQuestion question, int from) {
         return switch (question) {
             case RFSVERIFY -> verified(engine.verification(from));
+            case RFSVERIFY_PROGRESS -> {
+                CopyProgress now = engine.verificationProgress();
+                yield new DataAnswer(true, 0, List.of("" + now.percent(), "" + now.secondsLeft()));
+            }
             case RFSDIFF -> counted(engine.estimate());
         };
     }

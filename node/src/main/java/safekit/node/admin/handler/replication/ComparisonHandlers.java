@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import safekit.api.CommandFailed;
+import safekit.api.Common;
 import safekit.api.Problem;
+import safekit.api.Progress;
 import safekit.api.catalog.ReplicationOperations;
 import safekit.api.replication.ResyncEstimate;
 import safekit.api.replication.VerificationReport;
@@ -14,18 +16,20 @@ import safekit.node.admin.install.Modules;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.supervision.ModuleCalls;
+import safekit.node.admin.supervision.ModuleReply;
 
 /**
  * Asks a module how the data of its two nodes differs. The answer takes time and comes in pages.
  */
 public record ComparisonHandlers(Modules modules, ModuleCalls calls) {
     private static final Duration POLL = Duration.ofMillis(200);
+    private static final String VERIFY = "RFSVERIFY";
     private static final String ERROR = "Error: ";
 
     public void register(Handlers handlers) {
         handlers.add(
                 ReplicationOperations.RFSVERIFY,
-                call -> VerificationReport.parse(ask("RFSVERIFY", call)));
+                call -> VerificationReport.parse(ask(VERIFY, call)));
         handlers.add(ReplicationOperations.RFSDIFF, this::estimate);
     }
 
@@ -52,10 +56,29 @@ public record ComparisonHandlers(Modules modules, ModuleCalls calls) {
             if (!page.getFirst().equals("more")) {
                 return lines;
             }
+            // Measuring costs a walk over all files, so it is done only for someone who watches.
+            if (question.equals(VERIFY) && call.has(Common.TERMINAL)) {
+                reportProgress(module, call);
+            }
             if (page.size() == 1) {
                 LockSupport.parkNanos(POLL.toNanos());
             }
         }
         throw new CommandFailed(Problem.Code.CANCELLED, "the wait was cancelled");
+    }
+
+    /** A module process of an earlier version refuses this question, so there is no progress. */
+    private void reportProgress(String module, Call call) throws IOException, CommandFailed {
+        ModuleReply reply = calls.call(module, "data-page", "RFSVERIFY_PROGRESS", "0");
+        if (reply.code() == 0) {
+            List<String> page = reply.output().lines().toList();
+            long percent = Long.parseLong(page.get(1));
+            call.progress(
+                    new Progress(
+                            "verify",
+                            Math.max(0, percent),
+                            percent < 0 ? 0 : 100,
+                            Long.parseLong(page.get(2))));
+        }
     }
 }
