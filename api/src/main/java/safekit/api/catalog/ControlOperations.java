@@ -40,6 +40,8 @@ public final class ControlOperations {
                     .asOption("-t", "seconds")
                     .withDefault(0)
                     .described("fail after this time; 0 means no limit");
+    public static final Parameter<Integer> NODE_TIMEOUT =
+            TIMEOUT.described("fail after waiting this long for one node; 0 means no limit");
     public static final Parameter<String> STATE =
             Parameter.choice("state", "STOP", "ALONE", "UP", "PRIM", "SECOND")
                     .asWord()
@@ -66,6 +68,28 @@ public final class ControlOperations {
                     .withAuthor()
                     .is(Trait.EVERYDAY)
                     .example("safekit stop -m db", "stop the module on this node")
+                    .add();
+
+    public static final Operation<Done> MODULE_START =
+            SUBJECT.action("module start", Role.CONTROL)
+                    .summary("start a module on all its nodes")
+                    .description(
+                            "Run it on any node. The node of a mirror that has the up-to-date data becomes primary; the command is refused if that node is not known, as at the first start. It returns when the module is Ready everywhere, which includes the resync. If a node is unreachable, the others start and the exit code is 1.")
+                    .with(MODULE, NODE_TIMEOUT)
+                    .withAuthor()
+                    .is(Trait.THIS_NODE_ONLY)
+                    .example("safekit module start -m db", "start the primary, then the secondary")
+                    .add();
+
+    public static final Operation<Done> MODULE_STOP =
+            SUBJECT.action("module stop", Role.CONTROL)
+                    .summary("stop a module on all its nodes, without a failover")
+                    .description(
+                            "Run it on any node. The secondary of a mirror stops first. The command returns when the module has stopped everywhere. If a node is unreachable, the others stop and the exit code is 1; a primary is not stopped while its unreachable secondary could take over.")
+                    .with(MODULE, NODE_TIMEOUT)
+                    .withAuthor()
+                    .is(Trait.THIS_NODE_ONLY)
+                    .example("safekit module stop -m db", "stop the secondary, then the primary")
                     .add();
 
     public static final Operation<Done> RESTART =

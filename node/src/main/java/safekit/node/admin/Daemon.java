@@ -39,12 +39,15 @@ import safekit.node.admin.handler.JobHandlers;
 import safekit.node.admin.handler.cluster.ClusterHandlers;
 import safekit.node.admin.handler.cluster.InitHandlers;
 import safekit.node.admin.handler.cluster.TopologyHandlers;
+import safekit.node.admin.handler.control.AllNodesHandlers;
 import safekit.node.admin.handler.control.DrainHandlers;
 import safekit.node.admin.handler.control.LoopHandlers;
 import safekit.node.admin.handler.control.MaintenanceHandlers;
+import safekit.node.admin.handler.control.ResyncProgress;
 import safekit.node.admin.handler.control.StartHandlers;
 import safekit.node.admin.handler.control.StopHandlers;
 import safekit.node.admin.handler.control.SwitchHandlers;
+import safekit.node.admin.handler.control.Transitions;
 import safekit.node.admin.handler.control.WaitHandlers;
 import safekit.node.admin.handler.replication.ComparisonHandlers;
 import safekit.node.admin.handler.replication.ResyncHandlers;
@@ -242,9 +245,13 @@ final class Daemon implements AutoCloseable {
 
     private void registerControl(Records records, Stops stops) {
         ModuleCalls calls = supervisor.questions();
-        new StartHandlers(modules, supervisor, bootStarts, stops, records).register(handlers);
-        new StopHandlers(modules, supervisor, bootStarts, stops).register(handlers);
-        new WaitHandlers(modules, supervisor, bootStarts, states, new Endings(records))
+        var query = new NodeQuery(home, cluster, here);
+        var resyncs = new ResyncProgress(supervisor, query);
+        var transitions = new Transitions(supervisor, records, resyncs);
+        new AllNodesHandlers(handlers, cluster, query, states, resyncs).register();
+        new StartHandlers(modules, supervisor, bootStarts, stops, transitions).register(handlers);
+        new StopHandlers(modules, supervisor, bootStarts, stops, transitions).register(handlers);
+        new WaitHandlers(modules, supervisor, bootStarts, states, new Endings(records), resyncs)
                 .register(handlers);
         new LoopHandlers(modules, supervisor).register(handlers);
         var switches = new SwitchHandlers(home, modules, supervisor, records);

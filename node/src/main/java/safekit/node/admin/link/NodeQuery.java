@@ -14,7 +14,7 @@ import safekit.node.home.Home;
 import safekit.node.local.Answer;
 import safekit.node.local.MessageChannel;
 
-/** Runs a read-only command on one node of the cluster and returns its output. Thread-safe. */
+/** Runs a command on one node of the cluster and returns its output. Thread-safe. */
 public final class NodeQuery {
     private static final System.Logger LOG = System.getLogger(NodeQuery.class.getName());
 
@@ -38,12 +38,19 @@ public final class NodeQuery {
      */
     public String ask(String node, Request request, Duration timeout)
             throws IOException, CommandFailed {
+        var expired =
+                new CompletableFuture<Boolean>()
+                        .completeOnTimeout(true, timeout.toMillis(), TimeUnit.MILLISECONDS);
+        return askUntil(node, request, expired);
+    }
+
+    /** Like {@link #ask}, but closes the connection to another node when {@code end} completes. */
+    public String askUntil(String node, Request request, CompletableFuture<?> end)
+            throws IOException, CommandFailed {
         var out = new ByteArrayOutputStream();
         var errors = new ByteArrayOutputStream();
         try (NodeSession session = open(node)) {
-            CompletableFuture.delayedExecutor(
-                            timeout.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
-                    .execute(() -> close(session));
+            var _ = end.thenRun(() -> close(session));
             int code =
                     session.ask(
                             request,

@@ -120,6 +120,11 @@ public final class Supervisor implements AutoCloseable {
         return running.containsKey(name);
     }
 
+    /** Whether safeadmin is shutting down. */
+    public synchronized boolean isClosing() {
+        return closing;
+    }
+
     public ModuleSettings settings() {
         return settings;
     }

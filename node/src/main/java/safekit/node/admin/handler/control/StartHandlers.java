@@ -5,6 +5,9 @@ import java.time.ZoneId;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.api.catalog.ControlOperations;
+import safekit.core.base.DisplayState;
+import safekit.core.base.ModuleState;
+import safekit.core.base.Substate;
 import safekit.core.mirror.Command;
 import safekit.core.mirror.Order;
 import safekit.node.admin.install.Modules;
@@ -29,18 +32,20 @@ public final class StartHandlers {
     private final Records records;
     private final ModuleCommands commands;
     private final StartDecision decision;
+    private final Transitions transitions;
 
     public StartHandlers(
             Modules modules,
             Supervisor supervisor,
             BootStarts boots,
             Stops stops,
-            Records records) {
+            Transitions transitions) {
         this.modules = modules;
         this.supervisor = supervisor;
         this.boots = boots;
         this.stops = stops;
-        this.records = records;
+        this.transitions = transitions;
+        records = transitions.records();
         commands = new ModuleCommands(modules, supervisor);
         decision = new StartDecision(supervisor, new ModuleStates(supervisor), records);
     }
@@ -94,6 +99,7 @@ public final class StartHandlers {
             commands.requireMirror(name, command.name());
         }
         stops.awaitEnd(name, command.name(), call);
+        transitions.begin(call).expect(DisplayState::isReady);
         if (!supervisor.runs(name)) {
             launch(module, start, call);
         } else if (start.since() != 0 || start.discard()) {
@@ -133,11 +139,23 @@ public final class StartHandlers {
     }
 
     private void restart(Command command, Call call) throws IOException, CommandFailed {
+        transitions.begin(call).expect(DisplayState::isReady);
         commands.send(ModuleCommands.order(command, false, call), call);
     }
 
     private void swap(Call call) throws IOException, CommandFailed {
         Order order = ModuleCommands.order(Command.swap, false, call);
-        commands.send(call.has(ControlOperations.NOSYNC) ? order.withoutSync() : order, call);
+        boolean nosync = call.has(ControlOperations.NOSYNC);
+        String module = modules.requiredActive(call.module()).name();
+        boolean wasPrimary = new ModuleStates(supervisor).of(module).state().serves();
+        transitions.begin(call).expect(now -> isSwitchedOver(now, wasPrimary, nosync));
+        commands.send(nosync ? order.withoutSync() : order, call);
+    }
+
+    private static boolean isSwitchedOver(DisplayState now, boolean wasPrimary, boolean nosync) {
+        if (wasPrimary && nosync) {
+            return now.equals(new DisplayState(ModuleState.WAIT, Substate.NotReady));
+        }
+        return now.isReady() && now.state().serves() != wasPrimary;
     }
 }

@@ -26,12 +26,19 @@ public final class StopHandlers {
     private final BootStarts boots;
     private final Stops stops;
     private final ModuleCommands commands;
+    private final Transitions transitions;
 
-    public StopHandlers(Modules modules, Supervisor supervisor, BootStarts boots, Stops stops) {
+    public StopHandlers(
+            Modules modules,
+            Supervisor supervisor,
+            BootStarts boots,
+            Stops stops,
+            Transitions transitions) {
         this.modules = modules;
         this.supervisor = supervisor;
         this.boots = boots;
         this.stops = stops;
+        this.transitions = transitions;
         commands = new ModuleCommands(modules, supervisor);
     }
 
@@ -54,6 +61,7 @@ public final class StopHandlers {
         }
         // Look it up first: it may exit at once, and another command may start the next one.
         SupervisedProcess process = supervisor.process(name);
+        Transitions.Transition transition = transitions.begin(call);
         try {
             commands.send(ModuleCommands.order(Command.stop, false, call), call);
         } catch (IOException | CommandFailed e) {
@@ -65,6 +73,7 @@ public final class StopHandlers {
         }
         if (process != null) {
             process.endsForGood(false);
+            transition.expectExit(process);
         }
     }
 

@@ -30,11 +30,9 @@ public record WaitHandlers(
         Supervisor supervisor,
         BootStarts boots,
         ModuleStates states,
-        Endings endings) {
+        Endings endings,
+        ResyncProgress resyncs) {
     private static final Duration POLL = Duration.ofMillis(200);
-
-    /** How much longer than the heartbeat timeout a starting module may be blocked in WAIT. */
-    private static final Duration BLOCKED_MARGIN = Duration.ofSeconds(5);
 
     private static final DisplayState BLOCKED =
             new DisplayState(ModuleState.WAIT, Substate.NotReady);
@@ -54,7 +52,7 @@ public record WaitHandlers(
 
     private ReachedState waitStart(Call call) throws IOException, CommandFailed {
         String name = modules.requiredActive(call.module()).name();
-        long limit = supervisor.settings().timeout(name).plus(BLOCKED_MARGIN).toNanos();
+        long limit = supervisor.settings().timeout(name).plus(Transitions.BLOCKED_MARGIN).toNanos();
         long[] lastUnblocked = {System.nanoTime()};
         return await(
                 call,
@@ -120,6 +118,7 @@ public record WaitHandlers(
         String name = modules.requiredActive(call.module()).name();
         int seconds = call.get(ControlOperations.TIMEOUT);
         long begun = System.nanoTime();
+        ResyncProgress.Tracker resync = resyncs.track(name, call);
         while (!call.isAbandoned()) {
             DisplayState now = states.of(name);
             if (goal.isReached(now)) {
@@ -130,6 +129,7 @@ public record WaitHandlers(
                         Problem.Code.TIMEOUT,
                         "the module %s is still %s after %d s".formatted(name, now, seconds));
             }
+            resync.update(now);
             LockSupport.parkNanos(POLL.toNanos());
         }
         throw new CommandFailed(Problem.Code.CANCELLED, "the wait was cancelled");

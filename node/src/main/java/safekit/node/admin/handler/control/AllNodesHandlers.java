@@ -1,0 +1,253 @@
+package safekit.node.admin.handler.control;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import safekit.api.Arguments;
+import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.Operation;
+import safekit.api.Problem;
+import safekit.api.Progress;
+import safekit.api.catalog.ControlOperations;
+import safekit.api.control.ControlPlan;
+import safekit.core.base.ModuleState;
+import safekit.core.config.module.service.Mode;
+import safekit.core.local.LocalMessage.Request;
+import safekit.core.status.Condition;
+import safekit.core.status.Member;
+import safekit.core.status.MemberText;
+import safekit.node.admin.health.CurrentMembers;
+import safekit.node.admin.link.NodeQuery;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.supervision.ModuleStates;
+import safekit.node.cluster.ClusterCommands;
+import safekit.node.local.Reporter;
+
+/**
+ * Starts and stops a module on all its nodes, in the order of a {@link ControlPlan}. It uses only
+ * commands that nodes of earlier versions have too.
+ */
+public record AllNodesHandlers(
+        Handlers handlers,
+        ClusterCommands cluster,
+        NodeQuery nodes,
+        ModuleStates states,
+        ResyncProgress resyncs) {
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(15);
+    private static final long CANCEL_CHECK_MILLIS = 500;
+
+    public void register() {
+        handlers.addAction(ControlOperations.MODULE_START, this::start);
+        handlers.addAction(ControlOperations.MODULE_STOP, this::stop);
+    }
+
+    /** All start before the first wait, because a mirror may need its peer to choose a primary. */
+    private void start(Call call) throws IOException, CommandFailed {
+        ControlPlan.Situation known = situation(call);
+        var run = new Run(ControlPlan.start(known), call);
+        for (String node : run.plan.nodes()) {
+            if (Objects.requireNonNull(known.conditions().get(node)).state().state()
+                    == ModuleState.STOP) {
+                run.on(node, ControlOperations.START.arguments(), "is starting");
+            }
+        }
+        for (String node : run.plan.nodes()) {
+            run.on(node, waitFor(ControlOperations.WAITSTART, call), "is ready");
+        }
+        run.finish("start");
+    }
+
+    private void stop(Call call) throws IOException, CommandFailed {
+        var run = new Run(ControlPlan.stop(situation(call)), call);
+        for (String node : run.plan.nodes()) {
+            run.on(node, ControlOperations.STOP.arguments(), "is stopping");
+            run.on(node, waitFor(ControlOperations.WAITSTOP, call), "has stopped");
+        }
+        run.finish("stop");
+    }
+
+    private static Arguments<?> waitFor(Operation<?> wait, Call call) {
+        return wait.arguments()
+                .with(ControlOperations.TIMEOUT, call.get(ControlOperations.NODE_TIMEOUT));
+    }
+
+    /** Asks each node, because what the nodes have last published can be seconds old. */
+    private ControlPlan.Situation situation(Call call) throws CommandFailed {
+        String module = call.module();
+        var conditions = new LinkedHashMap<String, Condition>();
+        var unreachable = new ArrayList<String>();
+        Mode mode = null;
+        for (String node : cluster.required().config().nodes()) {
+            try {
+                String text =
+                        nodes.ask(node, Request.of("root", CurrentMembers.REQUEST), STATUS_TIMEOUT);
+                for (Member.ConfiguredModule each :
+                        MemberText.parse(node, text.lines().toList()).modules()) {
+                    Condition condition = each.condition();
+                    if (each.module().equals(module) && condition != null) {
+                        mode = each.mode();
+                        conditions.put(node, condition);
+                    }
+                }
+            } catch (IOException | CommandFailed e) {
+                call.warn("Note: %s cannot be asked: %s".formatted(node, e.getMessage()));
+                unreachable.add(node);
+            }
+        }
+        if (mode == null) {
+            throw new CommandFailed(
+                            Problem.Code.NOT_FOUND,
+                            "the module %s is not configured on any reachable node"
+                                    .formatted(module))
+                    .advise("%s lists the modules", "safekit cluster state");
+        }
+        return new ControlPlan.Situation(module, mode, conditions, unreachable);
+    }
+
+    /** Carries out the steps of one plan, and remembers where they have failed. */
+    private final class Run {
+        private final ControlPlan plan;
+        private final Call call;
+        private final List<String> failed = new ArrayList<>();
+
+        Run(ControlPlan plan, Call call) {
+            this.plan = plan;
+            this.call = call;
+        }
+
+        void on(String node, Arguments<?> step, String outcome) throws CommandFailed {
+            if (failed.contains(node)) {
+                return;
+            }
+            try {
+                execute(node, step.with(Common.MODULE, call.module()));
+                call.step("%s: %s %s.".formatted(node, call.module(), outcome));
+            } catch (IOException | CommandFailed e) {
+                Problem problem =
+                        e instanceof CommandFailed refused
+                                ? refused.problem()
+                                : Problem.of(Problem.Code.FAILED, String.valueOf(e.getMessage()));
+                var failure =
+                        new CommandFailed(
+                                new Problem(
+                                        problem.code(),
+                                        node + ": " + problem.message(),
+                                        problem.cause(),
+                                        problem.advice(),
+                                        problem.nextSteps()));
+                if (plan.strict() || problem.code() == Problem.Code.CANCELLED) {
+                    throw failure;
+                }
+                call.warn(failure.sentence());
+                failed.add(node);
+            }
+        }
+
+        /** A lost connection to the caller must not leave the module half started or stopped. */
+        private void execute(String node, Arguments<?> step) throws IOException, CommandFailed {
+            if (call.isCancelled()) {
+                throw cancelled();
+            }
+            if (node.equals(cluster.required().ownNode())) {
+                handlers.invoke(step, call.reportingTo(new Unattended(call)));
+                return;
+            }
+            Request request =
+                    call.request(
+                            step.with(
+                                    Common.USER,
+                                    call.author() + "@" + cluster.required().ownNode()));
+            var end = new CompletableFuture<Boolean>();
+            var answer = new FutureTask<>(() -> nodes.askUntil(node, request, end));
+            Thread.ofPlatform().daemon().name("command for " + node).start(answer);
+            try {
+                await(answer);
+            } finally {
+                end.complete(true);
+            }
+        }
+
+        private void await(FutureTask<String> answer) throws IOException, CommandFailed {
+            ResyncProgress.Tracker resync = resyncs.track(call.module(), call);
+            while (!call.isCancelled()) {
+                try {
+                    String _ = answer.get(CANCEL_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+                    return;
+                } catch (TimeoutException stillRunning) {
+                    resync.update(states.of(call.module()));
+                } catch (ExecutionException e) {
+                    if (e.getCause() instanceof CommandFailed refused) {
+                        throw refused;
+                    }
+                    throw new IOException(e.getMessage(), e);
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                    throw new InterruptedIOException("safeadmin is stopping");
+                }
+            }
+            throw cancelled();
+        }
+
+        void finish(String command) throws CommandFailed {
+            var left = new ArrayList<>(failed);
+            left.addAll(plan.unreachable());
+            if (!left.isEmpty()) {
+                throw new CommandFailed(
+                                failed.isEmpty() ? Problem.Code.UNREACHABLE : Problem.Code.FAILED,
+                                "could not %s %s on %s"
+                                        .formatted(command, call.module(), String.join(", ", left)))
+                        .advise(
+                                "When the cause is fixed: %s",
+                                "safekit module %s -m %s".formatted(command, call.module()));
+            }
+        }
+    }
+
+    private static CommandFailed cancelled() {
+        return new CommandFailed(Problem.Code.CANCELLED, "the job was cancelled");
+    }
+
+    /** Passes reports on, and gives up only when the job is cancelled. */
+    private record Unattended(Call call) implements Reporter {
+        @Override
+        public void step(String text) {
+            call.step(text);
+        }
+
+        @Override
+        public void warn(String text) {
+            call.warn(text);
+        }
+
+        @Override
+        public void scriptOutput(byte[] bytes) {
+            call.scriptOutput(bytes);
+        }
+
+        @Override
+        public void progress(Progress progress) {
+            call.progress(progress);
+        }
+
+        @Override
+        public boolean isCancelled() {
+            return call.isCancelled();
+        }
+
+        @Override
+        public boolean isAbandoned() {
+            return call.isCancelled();
+        }
+    }
+}
