@@ -11,11 +11,13 @@ module safekit.api {
 
     exports safekit.api;
     exports safekit.api.catalog;
-    exports safekit.api.control;
     exports safekit.api.config;
     exports safekit.api.cluster;
     exports safekit.api.init;
+    exports safekit.api.control;
+    exports safekit.api.data;
     exports safekit.api.job;
+    exports safekit.api.monitoring;
     exports safekit.api.replication;
     exports safekit.api.event;
 }

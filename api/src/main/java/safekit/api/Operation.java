@@ -79,6 +79,8 @@ public record Operation<R extends Result>(
         USES_ENVIRONMENT,
         /** The command line needs at least one of the options. */
         NEEDS_AN_OPTION,
+        /** Without {@code -m} it covers all modules, even in a script that has SAFEMODULE set. */
+        IGNORES_SAFEMODULE,
         /** An action that ends at once and is called too often to keep a job for each call. */
         IMMEDIATE,
         /** An action that is not written to the command log. */

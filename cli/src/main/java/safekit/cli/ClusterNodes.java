@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import safekit.api.catalog.UpgradeOperations;
 import safekit.cli.Client.NotRunning;
 import safekit.core.local.LocalMessage.Output;
 import safekit.core.local.LocalMessage.Request;
@@ -36,7 +37,7 @@ final class ClusterNodes implements UpgradeRun.Nodes {
     @Override
     public List<NodeReport> ask() throws IOException, NotRunning {
         var said = new ArrayList<Output>();
-        int _ = send("*", said, "upgrade node");
+        int _ = send("*", said, UpgradeOperations.UPGRADE_NODE.name());
         List<NodeReport> reports = read(said);
         if (reports.isEmpty()) {
             throw new IOException(text(said));

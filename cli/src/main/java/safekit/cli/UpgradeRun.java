@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import safekit.api.catalog.UpgradeOperations;
 import safekit.cli.Client.NotRunning;
 import safekit.core.config.module.service.Mode;
 import safekit.core.upgrade.NodeReport;
@@ -209,8 +210,10 @@ final class UpgradeRun {
                         case Step.Restart restart ->
                                 nodes.order(
                                         restart.node(),
-                                        "upgrade restart",
-                                        "states=" + NodeReport.states(all(restart.node())));
+                                        UpgradeOperations.UPGRADE_RESTART.name(),
+                                        UpgradeOperations.STATES.key()
+                                                + "="
+                                                + NodeReport.states(all(restart.node())));
                         case Step.Settle ignored -> "";
                         case Step.End ignored -> "";
                     };

@@ -45,6 +45,7 @@ final class Usage {
 
         String module = parsed.hasOption(Common.MODULE.option()) ? null : extractModule(given);
         if (module == null
+                && !operation.is(Trait.IGNORES_SAFEMODULE)
                 && (!operation.is(Trait.NEEDS_AN_OPTION) || parsed.getOptions().length == 0)) {
             module = environment.get("SAFEMODULE");
         }

@@ -108,6 +108,14 @@ class UsageTest {
     }
 
     @Test
+    void status_covers_all_modules_unless_one_is_named() throws UsageError {
+        Map<String, String> script = Map.of("SAFEMODULE", "own");
+        assertThat(read("status", script)).isEmpty();
+        assertThat(read("status -m db", script)).containsExactly("module=db");
+        assertThat(read("status db", script)).containsExactly("module=db");
+    }
+
+    @Test
     void the_output_option_does_not_capture_values_that_look_like_it() throws UsageError {
         reads("state -o JSON db", "module=db", "output=json");
         reads("start -m db -o=json", "module=db", "output=json");

@@ -12,124 +12,254 @@ import safekit.api.Operation.Trait;
 import safekit.api.Parameter;
 import safekit.api.Parameter.Suggestions;
 import safekit.api.Role;
+import safekit.api.monitoring.ClusterStatus;
+import safekit.api.monitoring.CommandHistory;
+import safekit.api.monitoring.Explanation;
+import safekit.api.monitoring.HealthFacts;
+import safekit.api.monitoring.HealthReport;
+import safekit.api.monitoring.LogExcerpt;
+import safekit.api.monitoring.LogMessage;
+import safekit.api.monitoring.NodeStatus;
+import safekit.api.monitoring.ResourceValue;
+import safekit.api.monitoring.StateReport;
+import safekit.api.monitoring.VersionReport;
 
 /** The operations that show states, resources and logs. */
 public final class MonitoringOperations {
     static final Subject SUBJECT = new Subject(Group.MONITORING);
 
-    public static final Parameter<Boolean> VERBOSE = Parameter.flag("verbose").asOption("-v");
-    public static final Parameter<Boolean> QUIET = Parameter.flag("quiet").asOption("-lq");
+    public static final Parameter<Boolean> VERBOSE =
+            Parameter.flag("verbose")
+                    .asOption("-v")
+                    .described(
+                            "with -m, list the module's resources; without, also count the refused cluster messages");
+    public static final Parameter<Boolean> QUIET =
+            Parameter.flag("quiet")
+                    .asOption("-lq")
+                    .described(
+                            "print only the first word of the state, and return it as the exit code");
     public static final Parameter<Integer> COUNT =
-            Parameter.number("count").asOption("-s", "nb").withDefault(300);
-    public static final Parameter<Boolean> ALL_LEVELS = Parameter.flag("verbose").asOption("-A");
+            Parameter.number("count")
+                    .asOption("-s", "nb")
+                    .withDefault(300)
+                    .described("how many of the most recent entries to show");
+    public static final Parameter<Boolean> ALL_LEVELS =
+            Parameter.flag("verbose")
+                    .asOption("-A")
+                    .described("include information, trace and debug messages");
     public static final Parameter<String> LANGUAGE =
-            Parameter.choice("language", "en", "fr").asOption("-l");
+            Parameter.choice("language", "en", "fr")
+                    .asOption("-l")
+                    .described("accepted for compatibility; messages are always in English");
     public static final Parameter<String> RESOURCE =
-            Parameter.text("resource").asOption("-r", "class.id").required();
+            Parameter.text("resource")
+                    .asOption("-r", "class.id")
+                    .required()
+                    .described("the resource, such as custom.queue");
     public static final Parameter<String> VALUE =
-            Parameter.anyText("value").asOption("-v", "value").required();
-    public static final Parameter<Boolean> NO_LOG = Parameter.flag("nolog").asOption("-n");
-    public static final Parameter<Boolean> ALWAYS_LOG = Parameter.flag("log").asOption("-l");
+            Parameter.anyText("value")
+                    .asOption("-v", "value")
+                    .required()
+                    .described("the new value, such as up or down");
+    public static final Parameter<Boolean> NO_LOG =
+            Parameter.flag("nolog")
+                    .asOption("-n")
+                    .described("do not write the assignment to the module's log");
+    public static final Parameter<Boolean> ALWAYS_LOG =
+            Parameter.flag("log")
+                    .asOption("-l")
+                    .described("always write the assignment to the module's log");
     public static final Parameter<List<String>> ASSUMED =
-            Parameter.list("set").asOption("--set", "class.id=value...");
+            Parameter.list("set")
+                    .asOption("--set", "class.id=value...")
+                    .described("assume this value for a resource of this node; may be repeated");
     public static final Parameter<List<String>> ASSUMED_REMOTE =
-            Parameter.list("remote").asOption("--remote", "class.id=value...");
+            Parameter.list("remote")
+                    .asOption("--remote", "class.id=value...")
+                    .described(
+                            "assume this value for a resource of a mirror's other node; may be repeated");
     public static final Parameter<String> AFTER =
-            Parameter.text("after").asOption("--after", "20s");
+            Parameter.text("after")
+                    .asOption("--after", "20s")
+                    .described("assume that the values have lasted this long");
     public static final Parameter<String> AT =
-            Parameter.text("at").asOption("--at", "date").suggesting(Suggestions.DATES);
+            Parameter.text("at")
+                    .asOption("--at", "date")
+                    .suggesting(Suggestions.DATES)
+                    .described("explain the state at this time, given as YYYY-MM-DD[ hh:mm:ss][Z]");
     public static final Parameter<String> MESSAGE =
-            Parameter.text("message").asWord("message").required();
+            Parameter.text("message").asWord("message").required().described("the text to write");
 
-    public static final Operation<Done> STATUS =
-            SUBJECT.query("status", Role.MONITOR, Done.class)
+    public static final Parameter<Boolean> FULL_CHECK =
+            Parameter.flag("full").described("include the facts that can only lead to warnings");
+    public static final Parameter<List<String>> USERS =
+            Parameter.list("users")
+                    .withDefault(List.of())
+                    .described("the names and uids to look up");
+    public static final Parameter<List<String>> GROUPS =
+            Parameter.list("groups")
+                    .withDefault(List.of())
+                    .described("the names and gids to look up");
+
+    public static final Operation<ClusterStatus> STATUS =
+            SUBJECT.query("status", Role.MONITOR, ClusterStatus.class)
                     .summary(
                             "show where applications run, whether the data is safe, and what to fix")
-                    .is(Trait.EVERYDAY)
+                    .description(
+                            "The report covers the whole cluster, and each problem comes with the commands to run next. The exit code is 0 if all is well, 1 if something needs attention, 3 if safeadmin is not running, and 4 if a module is down or has a split brain.")
+                    .with(
+                            OPTIONAL_MODULE.described(
+                                    "report only this module and the problems of its nodes"))
+                    .is(Trait.EVERYDAY, Trait.IGNORES_SAFEMODULE)
+                    .example("safekit status", "check the whole cluster")
+                    .example(
+                            "safekit status -m db -o json",
+                            "check one module from a monitoring system")
                     .add();
 
-    public static final Operation<Done> HEALTHCHECK =
-            SUBJECT.query("healthcheck", Role.MONITOR, Done.class)
+    public static final Operation<HealthReport> HEALTHCHECK =
+            SUBJECT.query("healthcheck", Role.MONITOR, HealthReport.class)
                     .summary("check whether the standby could take over")
+                    .description(
+                            "Compares the nodes of each module. The exit code is 1 if there is an error; warnings do not count.")
                     .with(OPTIONAL_MODULE)
                     .is(Trait.EVERYDAY)
+                    .example(
+                            "safekit healthcheck -m db",
+                            "check the nodes of db before a switchover")
                     .add();
 
-    public static final Operation<Done> STATE =
-            SUBJECT.query("state", Role.MONITOR, Done.class)
+    public static final Operation<StateReport> STATE =
+            SUBJECT.query("state", Role.MONITOR, StateReport.class)
                     .summary("show the state of all modules, or of one")
+                    .description(
+                            "With -v and -m, the resources are listed with their values and dates, followed by the output of the module's script state. With -lq, the exit code is 0 for STOP, 1 for WAIT, 2 for ALONE and UP, 3 for PRIM, 4 for SECOND, and 255 if the state cannot be determined.")
                     .with(OPTIONAL_MODULE, VERBOSE, QUIET)
+                    .example("safekit state", "list the modules of this node")
+                    .example("safekit state -v -m db", "list the resources of db")
                     .add();
 
-    public static final Operation<Done> WHY =
-            SUBJECT.query("why", Role.MONITOR, Done.class)
+    public static final Operation<Explanation> WHY =
+            SUBJECT.query("why", Role.MONITOR, Explanation.class)
                     .summary("explain what led to a module's state")
+                    .description(
+                            "Reads only the module's log on this node, so it also works while the module is stopped or the other node is unreachable.")
                     .with(MODULE, AT)
                     .is(Trait.EVERYDAY)
+                    .example(
+                            "safekit why -m db --at \"2026-12-20 03:10:00\"",
+                            "explain last night's failover")
                     .add();
 
-    public static final Operation<Done> LOG =
-            SUBJECT.query("log", Role.MONITOR, Done.class)
+    public static final Operation<LogExcerpt> LOG =
+            SUBJECT.query("log", Role.MONITOR, LogExcerpt.class)
                     .summary("show a module's log")
                     .with(MODULE, COUNT, ALL_LEVELS, LANGUAGE)
                     .is(Trait.EVERYDAY)
+                    .example("safekit log -m db -s 50", "show the last 50 messages")
                     .add();
 
-    public static final Operation<Done> LOGVIEW =
-            SUBJECT.stream("logview", Role.MONITOR, Done.class)
+    public static final Operation<LogMessage> LOGVIEW =
+            SUBJECT.stream("logview", Role.MONITOR, LogMessage.class)
                     .summary("follow a module's log")
+                    .description("Shows the last messages, and then each new one until Ctrl-C.")
                     .with(MODULE, COUNT, ALL_LEVELS, LANGUAGE)
+                    .example("safekit logview -m db", "watch a switchover")
                     .add();
 
-    public static final Operation<Done> CMDLOG =
-            SUBJECT.query("cmdlog", Role.MONITOR, Done.class)
+    public static final Operation<CommandHistory> CMDLOG =
+            SUBJECT.query("cmdlog", Role.CONTROL, CommandHistory.class)
                     .summary("show the commands that changed something on this node")
+                    .description(
+                            "Each command has a START line with its author in parentheses, and an END line with its exit code.")
                     .with(COUNT)
+                    .example("safekit cmdlog -s 20", "see who stopped a module")
                     .add();
 
-    public static final Operation<Done> WHATIF =
-            SUBJECT.query("whatif", Role.MONITOR, Done.class)
+    public static final Operation<Explanation> WHATIF =
+            SUBJECT.query("whatif", Role.MONITOR, Explanation.class)
                     .summary("show what the failover rules would do, without doing it")
+                    .description(
+                            "Shows which failover rule would act if resources had the given values, and what would follow. The module is not affected.")
                     .with(MODULE, ASSUMED, ASSUMED_REMOTE, AFTER)
+                    .example(
+                            "safekit whatif -m db --set tcp.web=down",
+                            "see what follows when the checker tcp.web fails")
                     .add();
 
-    public static final Operation<Done> LEVEL =
-            SUBJECT.query("level", Role.MONITOR, Done.class)
+    public static final Operation<VersionReport> LEVEL =
+            SUBJECT.query("level", Role.MONITOR, VersionReport.class)
                     .summary("show the version of SafeKit and of a module")
+                    .description(
+                            "Prints the host name, the operating system, the version of SafeKit and its license. With -m, the output of the module's script level follows.")
                     .with(OPTIONAL_MODULE)
+                    .example("safekit level", "show the running version")
                     .add();
 
-    public static final Operation<Done> GET =
-            SUBJECT.query("get", Role.MONITOR, Done.class)
+    public static final Operation<ResourceValue> GET =
+            SUBJECT.query("get", Role.MONITOR, ResourceValue.class)
                     .summary("print the value of a resource")
                     .with(MODULE, RESOURCE)
                     .in(Group.SCRIPTING)
+                    .example("safekit get -m db -r state.local", "print the module's state")
                     .add();
 
     public static final Operation<Done> SET =
             SUBJECT.action("set", Role.CONTROL)
                     .summary("set a resource")
+                    .description("Custom checkers report their results with this command.")
                     .with(MODULE)
                     .withAuthor()
                     .with(RESOURCE, VALUE, NO_LOG, ALWAYS_LOG)
                     .is(Trait.IMMEDIATE)
                     .in(Group.SCRIPTING)
+                    .example(
+                            "safekit set -m db -r custom.queue -v down -i queue.sh",
+                            "report a failure from a checker")
                     .add();
 
     public static final Operation<Done> PRINTI =
             SUBJECT.action("printi", Role.CONTROL)
                     .summary("write an information line to a module's log")
+                    .description("The line is shown only by safekit log -A.")
                     .with(MODULE, MESSAGE)
                     .is(Trait.IMMEDIATE, Trait.UNAUDITED)
                     .in(Group.SCRIPTING)
+                    .example(
+                            "safekit printi \"checked the disk\" -m db",
+                            "log a detail from a script")
                     .add();
 
     public static final Operation<Done> PRINTE =
             SUBJECT.action("printe", Role.CONTROL)
                     .summary("write an event line to a module's log")
+                    .description("The line is shown by safekit log, also without -A.")
                     .with(MODULE, MESSAGE)
                     .is(Trait.IMMEDIATE, Trait.UNAUDITED)
                     .in(Group.SCRIPTING)
+                    .example(
+                            "safekit printe \"the license ends tomorrow\" -m db",
+                            "log a warning from a script")
+                    .add();
+
+    public static final Operation<NodeStatus> STATUS_NODE =
+            SUBJECT.query("status node", Role.MONITOR, NodeStatus.class)
+                    .summary("check this node's modules now, and report them with its problems")
+                    .is(Trait.PEER)
+                    .add();
+
+    public static final Operation<HealthFacts> HEALTHCHECK_FACTS =
+            SUBJECT.query("healthcheck facts", Role.ADMIN, HealthFacts.class)
+                    .summary("collect this node's facts for the health check of a module")
+                    .with(MODULE, FULL_CHECK)
+                    .is(Trait.PEER)
+                    .add();
+
+    public static final Operation<HealthFacts> HEALTHCHECK_ACCOUNTS =
+            SUBJECT.query("healthcheck accounts", Role.ADMIN, HealthFacts.class)
+                    .summary("look up users and groups, and read this node's clock")
+                    .with(USERS, GROUPS)
+                    .is(Trait.PEER)
                     .add();
 
     private MonitoringOperations() {}

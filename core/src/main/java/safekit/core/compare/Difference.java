@@ -7,10 +7,16 @@ import java.util.List;
  *
  * @param nodes the nodes that should change, in the order of the cluster
  * @param sentence what differs, without a full stop
- * @param advice what to do on which node; it ends with a command
+ * @param advice what to do on which node, up to the colon before the command
+ * @param command the command that completes the repair on each of the nodes
  */
 public record Difference(
-        String module, Kind kind, List<String> nodes, String sentence, String advice) {
+        String module,
+        Kind kind,
+        List<String> nodes,
+        String sentence,
+        String advice,
+        String command) {
     public Difference {
         nodes = List.copyOf(nodes);
     }
@@ -44,8 +50,8 @@ public record Difference(
         return kind == Kind.ID || kind == Kind.MODE || kind == Kind.KEY;
     }
 
-    /** The sentence and the advice in one line. */
+    /** The sentence, the advice and the command in one line. */
     public String text() {
-        return sentence + ". " + advice;
+        return sentence + ". " + advice + ": " + command;
     }
 }

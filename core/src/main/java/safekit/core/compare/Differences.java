@@ -93,9 +93,7 @@ public final class Differences {
                     Difference.Kind.MODE,
                     modes,
                     "The module %s is not of one kind: %s".formatted(name, values(modes)),
-                    "Uninstall it on %2$s, install there what %1$s has, then run there: safekit"
-                            + " config -m "
-                            + name);
+                    "Uninstall it on %2$s, install there what %1$s has, then run there");
             return;
         }
         List<Group> ids = groups(all, said -> "" + said.module().id());
@@ -121,9 +119,7 @@ public final class Differences {
                     Difference.Kind.FILES,
                     signatures,
                     "The scripts or settings of the module %s differ: %s".formatted(name, sides),
-                    "Copy conf and bin of %3$s/%4$s from %1$s to %2$s, then run there: safekit"
-                            + " config -m "
-                            + name);
+                    "Copy conf and bin of %3$s/%4$s from %1$s to %2$s, then run there");
         }
     }
 
@@ -152,7 +148,7 @@ public final class Differences {
                     key
                             ? what.formatted(name, values(groups))
                             : what.formatted(name, setting, values(groups)),
-                    key ? keyAdvice(name, groups) : copy(name, "userconfig.xml"));
+                    key ? keyAdvice(name, groups) : copy("userconfig.xml"));
         }
     }
 
@@ -165,24 +161,17 @@ public final class Differences {
         return (even ? "Run on the node that does not serve" : "Run on %2$s")
                 + ": safekit stop -m "
                 + name
-                + ", then: safekit config -m "
-                + name;
+                + ", then";
     }
 
     private static String keyAdvice(String name, List<Group> groups) {
         return groups.getFirst().value().equals(SharedSettings.NO_KEY)
-                ? "Run on %2$s: safekit module delkey -m "
-                        + name
-                        + ", then: safekit config -m "
-                        + name
-                : copy(name, "modulekey.dat");
+                ? "Run on %2$s: safekit module delkey -m " + name + ", then"
+                : copy("modulekey.dat");
     }
 
-    private static String copy(String name, String file) {
-        return "Copy %3$s/%4$s/conf/"
-                + file
-                + " from %1$s to %2$s, then run there: safekit config -m "
-                + name;
+    private static String copy(String file) {
+        return "Copy %3$s/%4$s/conf/" + file + " from %1$s to %2$s, then run there";
     }
 
     private static String values(List<Group> groups) {
@@ -206,6 +195,7 @@ public final class Differences {
 
     /**
      * Adds a difference that names the nodes outside the first group as those that must change.
+     * Every repair ends with configuring the module there.
      *
      * @param advice a pattern with places for the first node that is right, the nodes that must
      *     change, the directory of the modules and the module
@@ -221,6 +211,7 @@ public final class Differences {
                         kind,
                         others,
                         sentence,
-                        advice.formatted(right, String.join(", ", others), modules, name)));
+                        advice.formatted(right, String.join(", ", others), modules, name),
+                        "safekit config -m " + name));
     }
 }

@@ -1,7 +1,6 @@
 package safekit.core.health;
 
 import java.util.List;
-import java.util.Locale;
 import safekit.core.status.Matter;
 
 /**
@@ -47,10 +46,6 @@ public record CheckResult(
         PORTS,
         HEARTBEATS,
         WITNESS;
-
-        String word() {
-            return name().toLowerCase(Locale.ROOT);
-        }
 
         CheckResult ok(String what) {
             return new CheckResult(Level.OK, this, "", what, "", List.of());

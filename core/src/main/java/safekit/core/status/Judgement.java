@@ -2,6 +2,7 @@ package safekit.core.status;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,11 +72,36 @@ public final class Judgement {
         judgement.reportedProblems();
         judgement.modules();
         judgement.matters.addAll(others);
-        List<Matter> sorted =
-                judgement.matters.stream()
-                        .sorted((one, other) -> other.level().compareTo(one.level()))
+        return new StatusReport(self, members, judgement.lines, worstFirst(judgement.matters));
+    }
+
+    /**
+     * The part of a report that concerns one module: its own line and problems, and the general
+     * problems of the nodes that have the module or, being unreachable, might run it.
+     */
+    public static StatusReport limitedTo(String module, StatusReport all) {
+        List<StatusReport.Line> lines =
+                all.modules().stream().filter(line -> line.module().equals(module)).toList();
+        // A mirror has two nodes, so no other node matters when both are reachable.
+        boolean wholePair =
+                lines.stream().anyMatch(line -> line.mode() == Mode.MIRROR)
+                        && all.members().stream().filter(each -> each.has(module)).count() >= 2;
+        List<Member> involved =
+                all.members().stream()
+                        .filter(each -> each.has(module) || (each.isSilent() && !wholePair))
                         .toList();
-        return new StatusReport(self, members, judgement.lines, sorted);
+        var judgement = new Judgement(all.self(), involved);
+        judgement.nodes();
+        judgement.reportedProblems();
+        judgement.matters.removeIf(each -> !each.module().isEmpty());
+        all.matters().stream()
+                .filter(each -> each.module().equals(module))
+                .forEach(judgement.matters::add);
+        return new StatusReport(all.self(), all.members(), lines, worstFirst(judgement.matters));
+    }
+
+    private static List<Matter> worstFirst(List<Matter> matters) {
+        return matters.stream().sorted(Comparator.comparing(Matter::level).reversed()).toList();
     }
 
     /**

@@ -39,7 +39,12 @@ public record Member(
                 .anyMatch(each -> each.impact() == impact && each.matter().module().equals(module));
     }
 
-    boolean isSilent() {
+    /** Whether the module is configured on the node, as far as is known. */
+    boolean has(String module) {
+        return modules.stream().anyMatch(each -> each.module().equals(module));
+    }
+
+    public boolean isSilent() {
         return !silence.isEmpty();
     }
 }

@@ -2,7 +2,7 @@ package safekit.core.status;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.function.BiFunction;
 import safekit.core.config.module.service.Mode;
 
 /**
@@ -52,41 +52,61 @@ public record StatusReport(
         return level().exitCode();
     }
 
-    /** The report for people. It fits 80 columns when names are short. */
+    /** The report for people, without colors. It fits 80 columns when names are short. */
     public List<String> text() {
-        var text = new ArrayList<String>();
-        if (!modules.isEmpty()) {
-            int name = width(modules.stream().map(Line::module).toList(), "MODULE");
-            int serving = width(modules.stream().map(StatusReport::served).toList(), "SERVED BY");
-            String format = "%-" + name + "s  %-6s  %-" + serving + "s  %s";
-            text.add(String.format(Locale.ROOT, format, "MODULE", "KIND", "SERVED BY", "DATA"));
-            for (Line line : modules) {
-                text.add(
-                        String.format(
-                                        Locale.ROOT,
-                                        format,
-                                        line.module(),
-                                        line.mode().word(),
-                                        served(line),
-                                        line.data())
-                                .stripTrailing());
-            }
-        }
+        return text((_, words) -> words);
+    }
+
+    /**
+     * The report for people.
+     *
+     * @param paint highlights words according to how good or bad their news is
+     */
+    public List<String> text(BiFunction<Matter.Level, String, String> paint) {
+        List<String> text = modules.isEmpty() ? new ArrayList<>() : table(paint);
         for (Matter matter : matters) {
             if (!text.isEmpty()) {
                 text.add("");
             }
             boolean named = matter.module().isEmpty() || matter.what().contains(matter.module());
             String about = named ? "" : matter.module() + ": ";
-            wrap("", about + matter.what() + (matter.what().endsWith("?") ? "" : "."), text);
+            var headline = new ArrayList<String>();
+            wrap("", about + matter.what() + (matter.what().endsWith("?") ? "" : "."), headline);
+            boolean notice = matter.level() == Matter.Level.WELL;
+            headline.forEach(line -> text.add(notice ? line : paint.apply(matter.level(), line)));
             wrap(INDENT, matter.cause(), text);
             matter.steps().forEach(step -> step(step, text));
         }
         if (level() == Matter.Level.WELL) {
             text.add("");
-            text.add("All is well.");
+            text.add(paint.apply(Matter.Level.WELL, "All is well."));
         }
         return text;
+    }
+
+    private List<String> table(BiFunction<Matter.Level, String, String> paint) {
+        int nameWidth = width(modules.stream().map(Line::module).toList(), "MODULE");
+        int servedWidth = width(modules.stream().map(StatusReport::served).toList(), "SERVED BY");
+        String row = "%-" + nameWidth + "s  %-6s  %s  %s";
+        String column = "%-" + servedWidth + "s";
+        var table = new ArrayList<String>();
+        table.add(row.formatted("MODULE", "KIND", column.formatted("SERVED BY"), "DATA"));
+        for (Line line : modules) {
+            String served = column.formatted(served(line));
+            Matter.Level safety = line.safe() ? Matter.Level.WELL : Matter.Level.ATTENTION;
+            table.add(
+                    row.formatted(
+                                    line.module(),
+                                    line.mode().word(),
+                                    line.serving().isEmpty()
+                                            ? paint.apply(Matter.Level.ATTENTION, served)
+                                            : served,
+                                    line.mode() == Mode.MIRROR
+                                            ? paint.apply(safety, line.data())
+                                            : line.data())
+                            .stripTrailing());
+        }
+        return table;
     }
 
     /** Adds a command on a line of its own, so that people can paste it. */

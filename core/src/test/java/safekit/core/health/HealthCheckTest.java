@@ -254,21 +254,6 @@ class HealthCheckTest {
     }
 
     @Test
-    void the_report_has_a_text_and_a_json_form() {
-        var report = new HealthReport("node1", List.of(Examples.pairWithUids(102, 101)));
-        assertThat(report.exitCode()).isEqualTo(1);
-        assertThat(report.text())
-                .startsWith("[TEST] Module db on node1, node2", "[OK] All nodes answered.")
-                .contains("    on node2:  safekit -r setids user:postgres:102")
-                .endsWith("1 error, 0 warnings.");
-        assertThat(report.json())
-                .startsWith("{\"level\":\"error\",\"exit\":1,\"node\":\"node1\",\"results\":[{")
-                .contains(
-                        "\"level\":\"error\",\"module\":\"db\",\"check\":\"owners\",\"node\":\"node2\"")
-                .contains("\"command\":\"safekit -r setids user:postgres:102\"}]");
-    }
-
-    @Test
     void every_kind_of_fact_survives_the_codec_and_unknown_lines_are_skipped() {
         var matter = new Matter(Matter.Level.ATTENTION, "db", "what", "cause", List.of());
         List<Fact> facts =

@@ -314,20 +314,31 @@ class JudgementTest {
     }
 
     @Test
-    void programs_read_json() {
-        assertThat(StatusJson.of(mirror(PRIM, SECOND)))
-                .isEqualTo(
-                        """
-                        {"level":"well","exit":0,"node":"node1",\
-                        "nodes":[{"node":"node1","heard":true,"silence":""},\
-                        {"node":"node2","heard":true,"silence":""}],\
-                        "modules":[{"module":"db","mode":"mirror","serving":["node1"],\
-                        "known":true,"data":"safe on both nodes","safe":true,\
-                        "nodes":[{"node":"node1","state":"PRIM","substate":"Ready",\
-                        "copy":"good","percent":-1},\
-                        {"node":"node2","state":"SECOND","substate":"Ready",\
-                        "copy":"good","percent":-1}]}],\
-                        "matters":[]}""");
+    void a_report_for_one_module_leaves_out_what_does_not_affect_it() {
+        var db = new Member.ConfiguredModule("db", Mode.MIRROR, PRIM);
+        var web =
+                new Member.ConfiguredModule(
+                        "web", Mode.FARM, Condition.stopped(Copy.NONE, End.BY_ITSELF, "crash"));
+        StatusReport all =
+                Judgement.of(
+                        "node1",
+                        List.of(
+                                new Member("node1", "", List.of(db, web)),
+                                member("node2", "db", Mode.MIRROR, SECOND),
+                                member("node3", "web", Mode.FARM, null)),
+                        List.of());
+
+        assertThat(Judgement.limitedTo("db", all).text()).isEqualTo(mirror(PRIM, SECOND).text());
+        StatusReport farm = Judgement.limitedTo("web", all);
+        assertThat(farm.modules()).extracting(StatusReport.Line::module).containsExactly("web");
+        assertThat(farm.matters()).isEqualTo(all.matters()).hasSize(2);
+        assertThat(farm.exitCode()).isEqualTo(4);
+    }
+
+    @Test
+    void a_report_for_one_mirror_includes_its_unreachable_node() {
+        StatusReport all = mirror(ALONE, null);
+        assertThat(Judgement.limitedTo("db", all)).isEqualTo(all);
     }
 
     private static Condition runs(ModuleState state, Substate substate, Copy copy) {

@@ -24,16 +24,7 @@ import safekit.core.local.LocalMessage.Request;
 import safekit.core.message.CommandLogLine;
 import safekit.core.mirror.Command;
 import safekit.core.mirror.Order;
-import safekit.node.admin.command.AddressVerbs;
 import safekit.node.admin.command.Commands;
-import safekit.node.admin.command.FarmVerbs;
-import safekit.node.admin.command.ProcessVerbs;
-import safekit.node.admin.command.QuarantineVerbs;
-import safekit.node.admin.command.StateVerbs;
-import safekit.node.admin.command.StatusVerb;
-import safekit.node.admin.command.UpgradeVerbs;
-import safekit.node.admin.command.WhatIfVerb;
-import safekit.node.admin.command.WhyVerb;
 import safekit.node.admin.configure.Services;
 import safekit.node.admin.handler.JobHandlers;
 import safekit.node.admin.handler.cluster.ClusterHandlers;
@@ -49,6 +40,16 @@ import safekit.node.admin.handler.control.StopHandlers;
 import safekit.node.admin.handler.control.SwitchHandlers;
 import safekit.node.admin.handler.control.Transitions;
 import safekit.node.admin.handler.control.WaitHandlers;
+import safekit.node.admin.handler.data.AddressHandlers;
+import safekit.node.admin.handler.data.FarmHandlers;
+import safekit.node.admin.handler.data.QuarantineHandlers;
+import safekit.node.admin.handler.monitoring.LogHandlers;
+import safekit.node.admin.handler.monitoring.ProcessHandlers;
+import safekit.node.admin.handler.monitoring.StateHandlers;
+import safekit.node.admin.handler.monitoring.StatusHandlers;
+import safekit.node.admin.handler.monitoring.UpgradeHandlers;
+import safekit.node.admin.handler.monitoring.VersionHandlers;
+import safekit.node.admin.handler.monitoring.WhatIfHandlers;
 import safekit.node.admin.handler.replication.ComparisonHandlers;
 import safekit.node.admin.handler.replication.ResyncHandlers;
 import safekit.node.admin.health.CurrentMembers;
@@ -238,7 +239,7 @@ final class Daemon implements AutoCloseable {
         this.volumes = new VolumeWatch(home, modules, supervisor, bootStarts, parts.standIn());
         var probe =
                 new ModuleProbe(supervisor.questions(), conditions, supervisor.settings().sight());
-        this.health = new HealthParts(home, cluster, members, probe, commands, here);
+        this.health = new HealthParts(home, cluster, members, probe, handlers, here);
         register(parts.records(), nodes);
         registerControl(parts.records(), stops);
     }
@@ -273,25 +274,26 @@ final class Daemon implements AutoCloseable {
         problems.addSource("the command log", records::problems);
         new JobHandlers(jobs).register(handlers);
         events.register(handlers, modules, cluster, nodes, new NodeQuery(home, cluster, here));
-        new ProcessVerbs(home).register(commands);
-        new FarmVerbs(modules, supervisor).register(commands);
-        new AddressVerbs(modules, supervisor).register(commands);
+        new ProcessHandlers(home).register(handlers);
+        new FarmHandlers(modules, supervisor).register(handlers);
+        new AddressHandlers(modules, supervisor).register(handlers);
         var change = new LocalClusterChange(home, cluster, modules, supervisor);
         new ClusterHandlers(home, cluster, change, supervisor, nodes).register(handlers);
         new TopologyHandlers(topology, cluster, listener).register(handlers);
         var creation = new FirstModule(home, cluster, topology, here, configParts.delivery());
         new InitHandlers(creation, new LocalChecks(home, modules), modules).register(handlers);
-        var quarantines = new QuarantineVerbs(home, modules, supervisor);
-        quarantines.register(commands);
+        var quarantines = new QuarantineHandlers(home, modules, supervisor);
+        quarantines.register(handlers);
         problems.addSource("the quarantines", quarantines::problems);
-        new WhatIfVerb(modules, supervisor, states, records).register(commands);
+        new WhatIfHandlers(modules, supervisor, states, records).register(handlers);
         var current = new CurrentMembers(new NodeQuery(home, cluster, here)::ask);
         var local = new LocalModules(modules, conditions, supervisor.questions());
-        var status = new StatusVerb(home, modules, cluster, nodes, local, current);
-        status.register(commands);
-        new UpgradeVerbs(home, local, bootStarts::awaits).register(commands);
-        new WhyVerb(modules, records).register(commands);
-        new StateVerbs(modules, supervisor, states, records, members::refused).register(commands);
+        new StatusHandlers(home, modules, cluster, nodes, local, current).register(handlers);
+        new UpgradeHandlers(home, local, bootStarts::awaits).register(handlers);
+        new LogHandlers(modules, supervisor, records).register(handlers);
+        new VersionHandlers(modules).register(handlers);
+        new StateHandlers(modules, supervisor, states, records, members::refused)
+                .register(handlers);
     }
 
     /**

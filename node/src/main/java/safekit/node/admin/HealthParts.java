@@ -1,7 +1,6 @@
 package safekit.node.admin;
 
-import safekit.node.admin.command.Commands;
-import safekit.node.admin.command.HealthVerbs;
+import safekit.node.admin.handler.monitoring.HealthHandlers;
 import safekit.node.admin.health.BypassMonitor;
 import safekit.node.admin.health.HealthChecker;
 import safekit.node.admin.health.HealthMonitor;
@@ -9,6 +8,7 @@ import safekit.node.admin.health.LocalFacts;
 import safekit.node.admin.health.ModuleProbe;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.link.NodeQuery;
+import safekit.node.admin.operation.Handlers;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterMembers;
 import safekit.node.home.Home;
@@ -20,19 +20,19 @@ final class HealthParts {
     private final HealthMonitor monitor;
     private final BypassMonitor bypasses;
 
-    /** Registers the commands; nothing runs in the background before {@link #start}. */
+    /** Registers the handlers; nothing runs in the background before {@link #start}. */
     HealthParts(
             Home home,
             ClusterCommands cluster,
             ClusterMembers members,
             ModuleProbe probe,
-            Commands commands,
+            Handlers handlers,
             Answer.Handler here) {
         var modules = new Modules(home);
         HealthChecker.Query query = new NodeQuery(home, cluster, here)::ask;
         var checker = new HealthChecker(home, modules, cluster, members, query);
-        new HealthVerbs(modules, new LocalFacts(home, modules, cluster, probe), checker)
-                .register(commands);
+        new HealthHandlers(modules, new LocalFacts(home, modules, cluster, probe), checker)
+                .register(handlers);
         monitor = new HealthMonitor(home, modules, cluster, members, probe, checker);
         bypasses = new BypassMonitor(modules, cluster, members, probe, query);
     }

@@ -26,12 +26,7 @@ public final class CommandLog implements AutoCloseable {
      * @param id grows from line to line
      * @param dateMicros microseconds since 1970
      */
-    public record Entry(long id, long dateMicros, CommandLogLine line) {
-        /** The line as {@code safekit cmdlog} prints it. */
-        public String print() {
-            return line.print(Dates.local(dateMicros));
-        }
-    }
+    public record Entry(long id, long dateMicros, CommandLogLine line) {}
 
     /** Opens the log for writing. When the file cannot be written, lines are lost. */
     public CommandLog(Path file) {

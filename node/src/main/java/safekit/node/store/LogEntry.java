@@ -10,10 +10,6 @@ import safekit.core.message.LogLine;
  * @param cause lines that follow from one event have the same number; 0 when unknown
  */
 public record LogEntry(long id, long dateMicros, LogLine line, long cause) {
-    /** The line as {@code safekit log} prints it. */
-    public String print() {
-        return line.print(Dates.local(dateMicros));
-    }
 
     /** The state that a line {@code Local state PRIM Ready} reports. */
     public String state() {

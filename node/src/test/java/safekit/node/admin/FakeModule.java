@@ -107,7 +107,10 @@ public final class FakeModule {
                 mumbles = words.get(2).equals("mumble");
                 lingers = words.get(2).equals("linger");
             }
-            case "state" -> answer.line("state.local");
+            case "state" ->
+                    answer.line(
+                            "%-40s%-18s2026-01-01 00:00:00"
+                                    .formatted("state.local", "ALONE Ready"));
             case "loop" -> answer.line("loop " + words.get(1));
             case "config", "checker", "errd", "failover" -> System.out.println("told " + words);
             default -> {

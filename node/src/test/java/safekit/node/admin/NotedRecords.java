@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import safekit.core.message.CommandLogLine;
 import safekit.node.admin.warden.Records;
+import safekit.node.store.CommandLog;
 import safekit.node.store.LogEntry;
 import safekit.node.store.ModuleLog;
 
@@ -30,7 +31,7 @@ public final class NotedRecords implements Records {
     public void clusterEvent(CommandLogLine line) {}
 
     @Override
-    public List<String> commandLog(int count) {
+    public List<CommandLog.Entry> commandLog(int count) {
         return List.of();
     }
 

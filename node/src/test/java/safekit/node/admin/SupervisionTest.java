@@ -238,6 +238,14 @@ class SupervisionTest {
     }
 
     @Test
+    void status_can_be_limited_to_a_module_that_exists() throws IOException {
+        assertThat(node.run("status", "module=mirror")).isEqualTo(node.run("status"));
+        DaemonTest.refused(
+                node.run("status", "module=nope"),
+                "the module nope is not configured on any reachable node");
+    }
+
+    @Test
     void a_state_that_cannot_be_told_is_no_state_word() throws IOException {
         start();
         TestNode.ok(node.run("set", "module=mirror", "resource=a.b", "value=mumble"));

@@ -44,7 +44,7 @@ final class StoresTest {
             assertThat(ModuleLog.after(file, first.id(), true))
                     .extracting(LogEntry::line)
                     .containsExactly(STATE);
-            assertThat(first.print())
+            assertThat(first.line().print(Dates.local(first.dateMicros())))
                     .matches(
                             "\\| \\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d\\.\\d{6} \\| heart \\| I"
                                     + " \\| Resource heartbeat.a set to up by heart");
@@ -172,7 +172,7 @@ final class StoresTest {
         try (var log = new CommandLog(file)) {
             log.write(CommandLogLine.started("mirror", 6883, "config -m mirror"));
             assertThat(log.flush(60_000)).isTrue();
-            assertThat(CommandLog.last(file, 5).getFirst().print())
+            assertThat(CommandLog.last(file, 5).getFirst().line().print(Dates.local(0)))
                     .endsWith(" |   safekit |   mirror |  6883 | START | config -m mirror");
         }
     }

@@ -6,7 +6,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import safekit.api.Arguments;
 import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.catalog.MonitoringOperations;
 import safekit.core.base.ModuleState;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.replication.ReplicatedDirectory;
@@ -131,12 +134,12 @@ public final class BypassMonitor implements ProblemBoard.Source {
 
     /** Writes to the module's log on another thread, because the log's disk may hang. */
     private void log(String self, Matter matter) {
-        var request =
-                Request.of(
-                        "root",
-                        "printe",
-                        "module=" + matter.module(),
-                        "message=" + matter.what() + ". " + matter.cause());
+        Arguments<?> arguments =
+                MonitoringOperations.PRINTE
+                        .arguments()
+                        .with(Common.MODULE, matter.module())
+                        .with(MonitoringOperations.MESSAGE, matter.what() + ". " + matter.cause());
+        var request = Request.of("root", arguments.words().toArray(String[]::new));
         Runnable write =
                 () -> {
                     try {

@@ -6,18 +6,16 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
+import safekit.api.catalog.MonitoringOperations;
+import safekit.api.monitoring.NodeStatus;
 import safekit.core.local.LocalMessage.Request;
 import safekit.core.status.Member;
-import safekit.core.status.MemberText;
 
 /**
  * Asks other nodes to check their modules now. Their tables can be several seconds old, which is
  * too old for "All is well". Thread-safe.
  */
 public final class CurrentMembers {
-    /** The request to which a node answers with a {@link MemberText}. */
-    public static final String REQUEST = "status node";
-
     private static final System.Logger LOG = System.getLogger(CurrentMembers.class.getName());
 
     /** Longer than a node waits for its own module processes. */
@@ -35,7 +33,7 @@ public final class CurrentMembers {
      * version, or the cluster may have no key.
      */
     public Map<String, Member> ask(Collection<String> nodes) {
-        var request = Request.of("root", REQUEST);
+        var request = Request.of("root", MonitoringOperations.STATUS_NODE.name());
         var asked = new TreeMap<String, TimedTasks.Running<String>>();
         for (String node : nodes) {
             asked.put(node, tasks.start(node, TIMEOUT, () -> query.ask(node, request, TIMEOUT)));
@@ -44,7 +42,7 @@ public final class CurrentMembers {
         asked.forEach(
                 (node, answer) -> {
                     try {
-                        members.put(node, MemberText.parse(node, answer.await().lines().toList()));
+                        members.put(node, NodeStatus.parse(node, answer.await()).member());
                     } catch (IOException | TimeoutException e) {
                         LOG.log(System.Logger.Level.DEBUG, "status of {0}: {1}", node, e);
                     }

@@ -8,14 +8,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.TimeoutException;
+import safekit.api.Arguments;
 import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.Problem;
+import safekit.api.catalog.MonitoringOperations;
+import safekit.api.monitoring.HealthFacts;
+import safekit.api.monitoring.HealthReport;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.service.Mode;
 import safekit.core.health.CheckedModule;
 import safekit.core.health.Fact;
-import safekit.core.health.FactCodec;
 import safekit.core.health.HealthCheck;
-import safekit.core.health.HealthReport;
 import safekit.core.health.ModuleHealth;
 import safekit.core.health.NodeFacts;
 import safekit.core.local.LocalMessage.Request;
@@ -31,12 +35,6 @@ import safekit.node.home.Home;
  * Thread-safe.
  */
 public final class HealthChecker {
-    /** The request of the first round. */
-    public static final String FACTS = "healthcheck facts";
-
-    /** The request of the second round. */
-    public static final String ACCOUNTS = "healthcheck accounts";
-
     private static final Duration FIRST_ROUND = Duration.ofSeconds(6);
     private static final Duration SECOND_ROUND = Duration.ofMillis(2500);
     private static final Duration WHOLE_CHECK = Duration.ofSeconds(9);
@@ -78,12 +76,13 @@ public final class HealthChecker {
             try {
                 results.add(each.await());
             } catch (TimeoutException late) {
-                throw new CommandFailed(
-                        "the health check timed out: this node is overloaded, or the disk of %s hangs"
-                                .formatted(home.var()));
+                throw new CommandFailed(Problem.Code.TIMEOUT, "the health check timed out")
+                        .because(
+                                "this node is overloaded, or the disk of %s hangs"
+                                        .formatted(home.var()));
             }
         }
-        return new HealthReport(self, results);
+        return HealthReport.of(self, results);
     }
 
     /**
@@ -92,12 +91,14 @@ public final class HealthChecker {
     ModuleHealth check(String module, boolean full) throws IOException, CommandFailed {
         ModuleConfig config = modules.active(module);
         if (config == null) {
-            throw new CommandFailed("the module %s is not configured".formatted(module));
+            throw new CommandFailed(
+                    Problem.Code.CONFLICT, "the module %s is not configured".formatted(module));
         }
-        var first = new ArrayList<>(List.of(FACTS, "module=" + module));
-        if (full) {
-            first.add("full=on");
-        }
+        Arguments<HealthFacts> first =
+                MonitoringOperations.HEALTHCHECK_FACTS
+                        .arguments()
+                        .with(Common.MODULE, module)
+                        .with(MonitoringOperations.FULL_CHECK, full);
         List<String> names = ModuleNodes.of(cluster.required(), home.module(module), config);
         var nodes = new ArrayList<NodeFacts>();
         // Status waits briefly for the background check, which therefore skips unreachable nodes.
@@ -111,8 +112,11 @@ public final class HealthChecker {
             var other = new Fact.NoAnswer(Fact.Cause.NOT_CONFIGURED, "");
             nodes.removeIf(node -> node.facts().contains(other));
         }
-        List<String> second =
-                List.of(ACCOUNTS, keys(nodes, Fact.Kind.USER), keys(nodes, Fact.Kind.GROUP));
+        Arguments<HealthFacts> second =
+                MonitoringOperations.HEALTHCHECK_ACCOUNTS
+                        .arguments()
+                        .with(MonitoringOperations.USERS, keys(nodes, Fact.Kind.USER))
+                        .with(MonitoringOperations.GROUPS, keys(nodes, Fact.Kind.GROUP));
         List<String> answered =
                 nodes.stream().filter(NodeFacts::answered).map(NodeFacts::node).toList();
         Map<String, List<Fact>> accounts = round(answered, second, SECOND_ROUND);
@@ -121,22 +125,20 @@ public final class HealthChecker {
         return HealthCheck.compare(CheckedModule.of(module, config, userconfig), nodes);
     }
 
-    /**
-     * The option with the names and ids of all accounts of this kind that any node has reported.
-     */
-    private static String keys(List<NodeFacts> nodes, Fact.Kind kind) {
+    /** The names and ids of all accounts of this kind that any node has reported. */
+    private static List<String> keys(List<NodeFacts> nodes, Fact.Kind kind) {
         var keys = new TreeSet<String>();
         for (NodeFacts node : nodes) {
             node.all(Fact.Account.class).stream()
                     .filter(account -> account.kind() == kind)
                     .forEach(account -> keys.addAll(List.of(account.name(), "" + account.id())));
         }
-        return (kind == Fact.Kind.USER ? "users=" : "groups=") + String.join("\n", keys);
+        return List.copyOf(keys);
     }
 
     private Map<String, List<Fact>> round(
-            List<String> nodes, List<String> words, Duration timeout) {
-        var request = Request.of("root", words.toArray(String[]::new));
+            List<String> nodes, Arguments<HealthFacts> arguments, Duration timeout) {
+        var request = Request.of("root", arguments.words().toArray(String[]::new));
         var tasks = new TimedTasks();
         var running = new LinkedHashMap<String, TimedTasks.Running<List<Fact>>>();
         for (String node : nodes) {
@@ -170,7 +172,7 @@ public final class HealthChecker {
                     node, old ? Fact.Cause.OLD_VERSION : Fact.Cause.FAILED, failed.sentence());
         }
         long half = Math.abs(System.currentTimeMillis() - sent) / 2;
-        return FactCodec.parse(output).stream()
+        return HealthFacts.parse(output).stream()
                 .map(
                         fact ->
                                 fact instanceof Fact.Clock clock

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import safekit.core.message.CommandLogLine;
 import safekit.core.status.ReportedProblem;
+import safekit.node.store.CommandLog;
 import safekit.node.store.LogEntry;
 import safekit.node.store.ModuleLog;
 
@@ -22,8 +23,8 @@ public interface Records {
     /** Writes to the command log that modules of a node have changed. */
     void clusterEvent(CommandLogLine line);
 
-    /** The last lines of the command log as they are printed, oldest first. */
-    List<String> commandLog(int count) throws IOException;
+    /** The last lines of the command log, oldest first. */
+    List<CommandLog.Entry> commandLog(int count) throws IOException;
 
     /** What {@code safekit status} reports while the command log cannot be written. */
     default List<ReportedProblem> problems() {

@@ -50,12 +50,10 @@ public final class StoredRecords implements Records, AutoCloseable {
     }
 
     @Override
-    public List<String> commandLog(int count) throws IOException {
+    public List<CommandLog.Entry> commandLog(int count) throws IOException {
         boolean _ = commands.flush(FLUSH_MILLIS);
         try {
-            return CommandLog.last(home.nodeLog(), count).stream()
-                    .map(CommandLog.Entry::print)
-                    .toList();
+            return CommandLog.last(home.nodeLog(), count);
         } catch (SQLException unreadable) {
             ModuleLog.requireReadable(home.nodeLog());
             return List.of();

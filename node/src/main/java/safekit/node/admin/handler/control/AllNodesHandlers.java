@@ -19,6 +19,7 @@ import safekit.api.Operation;
 import safekit.api.Problem;
 import safekit.api.Progress;
 import safekit.api.catalog.ControlOperations;
+import safekit.api.catalog.MonitoringOperations;
 import safekit.api.control.ControlPlan;
 import safekit.core.base.ModuleState;
 import safekit.core.config.module.service.Mode;
@@ -26,7 +27,6 @@ import safekit.core.local.LocalMessage.Request;
 import safekit.core.status.Condition;
 import safekit.core.status.Member;
 import safekit.core.status.MemberText;
-import safekit.node.admin.health.CurrentMembers;
 import safekit.node.admin.link.NodeQuery;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
@@ -91,7 +91,10 @@ public record AllNodesHandlers(
         for (String node : cluster.required().config().nodes()) {
             try {
                 String text =
-                        nodes.ask(node, Request.of("root", CurrentMembers.REQUEST), STATUS_TIMEOUT);
+                        nodes.ask(
+                                node,
+                                Request.of("root", MonitoringOperations.STATUS_NODE.name()),
+                                STATUS_TIMEOUT);
                 for (Member.ConfiguredModule each :
                         MemberText.parse(node, text.lines().toList()).modules()) {
                     Condition condition = each.condition();

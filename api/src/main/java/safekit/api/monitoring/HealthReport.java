@@ -1,0 +1,135 @@
+package safekit.api.monitoring;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import safekit.api.Printer;
+import safekit.api.Printer.Highlight;
+import safekit.api.Result;
+import safekit.core.health.CheckResult;
+import safekit.core.health.ModuleHealth;
+import safekit.core.health.NodeFacts;
+import safekit.core.status.Matter;
+
+/**
+ * The result of {@code healthcheck}. docs/manual/healthcheck.md describes its members.
+ *
+ * @param level the worst level: {@code ok}, {@code warn} or {@code error}
+ * @param exit 1 if there is an error; warnings do not count
+ * @param node the node that produced the report
+ */
+public record HealthReport(
+        String level, int exit, String node, List<Finding> results, List<Module> modules)
+        implements Result {
+    private static final String WARN = word(CheckResult.Level.WARN);
+    private static final String ERROR = word(CheckResult.Level.ERROR);
+
+    /** The outcome of one check, as in {@link CheckResult}. */
+    public record Finding(
+            String level,
+            String module,
+            String check,
+            String node,
+            String what,
+            String remedy,
+            List<Matter.Step> steps) {}
+
+    /** A module that was checked, and the nodes that were compared. */
+    public record Module(String module, List<String> nodes) {}
+
+    public static HealthReport of(String self, List<ModuleHealth> checked) {
+        var results = new ArrayList<Finding>();
+        var modules = new ArrayList<Module>();
+        CheckResult.Level worst = CheckResult.Level.OK;
+        for (ModuleHealth module : checked) {
+            modules.add(
+                    new Module(
+                            module.module(),
+                            module.nodes().stream().map(NodeFacts::node).toList()));
+            for (CheckResult each : module.results()) {
+                worst = each.level().compareTo(worst) > 0 ? each.level() : worst;
+                results.add(
+                        new Finding(
+                                word(each.level()),
+                                module.module(),
+                                word(each.check()),
+                                each.node(),
+                                each.what(),
+                                each.remedy(),
+                                each.steps()));
+            }
+        }
+        return new HealthReport(
+                word(worst), worst == CheckResult.Level.ERROR ? 1 : 0, self, results, modules);
+    }
+
+    @Override
+    public int exitCode() {
+        return exit;
+    }
+
+    @Override
+    public void print(Printer out) {
+        if (modules.isEmpty()) {
+            out.line("No module is configured on this node.");
+            return;
+        }
+        for (Module module : modules) {
+            out.line(
+                    "[TEST] Module %s on %s"
+                            .formatted(module.module(), String.join(", ", module.nodes())));
+            results.stream()
+                    .filter(each -> each.module().equals(module.module()))
+                    .forEach(each -> print(each, out));
+            out.line("");
+        }
+        out.line(
+                out.paint(
+                        highlight(level),
+                        count(ERROR, "error") + ", " + count(WARN, "warning") + "."));
+    }
+
+    private void print(Finding finding, Printer out) {
+        String label = "[" + finding.level().toUpperCase(Locale.ROOT) + "]";
+        out.line(
+                out.paint(highlight(finding.level()), label)
+                        + " "
+                        + printable(finding.what())
+                        + ".");
+        if (!finding.remedy().isEmpty()) {
+            out.line("  " + printable(finding.remedy()));
+        }
+        for (Matter.Step step : finding.steps()) {
+            if (!step.when().isEmpty()) {
+                out.line("  " + printable(step.when()) + ":");
+            }
+            boolean here = step.node().isEmpty() || step.node().equals(node);
+            out.line(
+                    "    "
+                            + (here ? "here" : "on " + step.node())
+                            + ":  "
+                            + printable(step.command()));
+        }
+    }
+
+    /** Findings quote file names, which can contain control characters. */
+    private static String printable(String text) {
+        return text.replaceAll("\\p{Cc}", "?");
+    }
+
+    private String count(String wanted, String noun) {
+        long count = results.stream().filter(each -> each.level().equals(wanted)).count();
+        return count + " " + noun + (count == 1 ? "" : "s");
+    }
+
+    private static Highlight highlight(String level) {
+        if (level.equals(ERROR)) {
+            return Highlight.BAD;
+        }
+        return level.equals(WARN) ? Highlight.WARNING : Highlight.GOOD;
+    }
+
+    private static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+}

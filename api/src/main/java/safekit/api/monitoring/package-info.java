@@ -1,0 +1,2 @@
+/** The results of the operations that show status, states, resources, logs and processes. */
+package safekit.api.monitoring;

@@ -1,0 +1,76 @@
+package safekit.node.admin.handler.data;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.Problem;
+import safekit.api.catalog.FarmOperations;
+import safekit.api.data.FarmShares;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.service.Mode;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.supervision.Supervisor;
+
+/** Shows how the clients of a farm are divided, and lets scripts accept or reject them. */
+public record FarmHandlers(Modules modules, Supervisor supervisor) {
+
+    public void register(Handlers handlers) {
+        handlers.add(FarmOperations.VIP_LIST, this::list);
+        handlers.addAction(FarmOperations.VIP_GROUPS, this::setGroups);
+    }
+
+    private FarmShares list(Call call) throws IOException, CommandFailed {
+        if (call.has(Common.MODULE)) {
+            return new FarmShares(shares(requireFarm(call.module()), call), List.of());
+        }
+        var shares = new ArrayList<FarmShares.Share>();
+        var failures = new ArrayList<FarmShares.Failure>();
+        for (String module : supervisor.running()) {
+            try {
+                if (isFarm(module)) {
+                    shares.addAll(shares(module, call));
+                }
+            } catch (CommandFailed refused) {
+                failures.add(new FarmShares.Failure(module, refused.sentence()));
+            }
+        }
+        return new FarmShares(shares, failures);
+    }
+
+    private List<FarmShares.Share> shares(String module, Call call)
+            throws IOException, CommandFailed {
+        return ShareTable.parse(
+                module, supervisor.questions().call(module, "balance").accepted(call));
+    }
+
+    private void setGroups(Call call) throws IOException, CommandFailed {
+        String _ =
+                supervisor
+                        .questions()
+                        .call(
+                                requireFarm(call.module()),
+                                "groups",
+                                call.get(FarmOperations.FIRST),
+                                call.get(FarmOperations.SECOND),
+                                call.get(FarmOperations.THIRD))
+                        .accepted(call);
+    }
+
+    private String requireFarm(String module) throws IOException, CommandFailed {
+        String name = modules.requiredActive(module).name();
+        if (!isFarm(name)) {
+            throw new CommandFailed(Problem.Code.UNSUPPORTED, "the module " + name + " is no farm")
+                    .because("its traffic is not shared");
+        }
+        return name;
+    }
+
+    private boolean isFarm(String module) throws IOException {
+        ModuleConfig config = modules.active(module);
+        return config != null && config.mode() == Mode.FARM;
+    }
+}

@@ -1,0 +1,158 @@
+package safekit.node.admin.handler.monitoring;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import safekit.api.CommandFailed;
+import safekit.api.Problem;
+import safekit.api.catalog.MonitoringOperations;
+import safekit.api.monitoring.CommandHistory;
+import safekit.api.monitoring.Explanation;
+import safekit.api.monitoring.LogExcerpt;
+import safekit.api.monitoring.LogMessage;
+import safekit.core.message.CommandLogLine;
+import safekit.core.message.LogLine;
+import safekit.core.why.Chain;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.DateArgument;
+import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.supervision.Supervisor;
+import safekit.node.admin.warden.Records;
+import safekit.node.home.ModuleHome;
+import safekit.node.store.CommandLog;
+import safekit.node.store.Dates;
+import safekit.node.store.LogEntry;
+import safekit.node.store.ModuleLog;
+
+/**
+ * Reads module logs and the command log, and writes to module logs. Reading needs only this node's
+ * files, so it works for a stopped module too.
+ */
+public record LogHandlers(Modules modules, Supervisor supervisor, Records records) {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final long MICROS_PER_SECOND = 1_000_000;
+
+    public void register(Handlers handlers) {
+        handlers.add(MonitoringOperations.LOG, this::log);
+        handlers.addStream(MonitoringOperations.LOGVIEW, this::follow);
+        handlers.add(MonitoringOperations.CMDLOG, this::commandLog);
+        handlers.add(MonitoringOperations.WHY, this::why);
+        handlers.addAction(MonitoringOperations.PRINTI, call -> write(call, false));
+        handlers.addAction(MonitoringOperations.PRINTE, call -> write(call, true));
+    }
+
+    private LogExcerpt log(Call call) throws IOException, CommandFailed {
+        ModuleHome module = modules.required(call.module());
+        List<LogEntry> entries = lastEntries(module.name(), call);
+        if (entries.isEmpty()) {
+            ModuleLog.requireReadable(module.log());
+        }
+        return new LogExcerpt(entries.stream().map(LogHandlers::message).toList());
+    }
+
+    private void follow(Call call, Consumer<LogMessage> messages)
+            throws IOException, CommandFailed {
+        String module = modules.required(call.module()).name();
+        long lastId = records.lastLine(module);
+        List<LogEntry> entries = lastEntries(module, call);
+        while (!call.isAbandoned()) {
+            for (LogEntry entry : entries) {
+                messages.accept(message(entry));
+                lastId = entry.id();
+            }
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            entries = records.logAfter(module, lastId, call.has(MonitoringOperations.ALL_LEVELS));
+        }
+    }
+
+    private List<LogEntry> lastEntries(String module, Call call) {
+        String language = call.find(MonitoringOperations.LANGUAGE);
+        if (language != null && !language.equals("en")) {
+            call.warn("The messages are in English: no catalogue for '%s'".formatted(language));
+        }
+        return records.log(
+                module,
+                call.get(MonitoringOperations.COUNT),
+                call.has(MonitoringOperations.ALL_LEVELS));
+    }
+
+    private static LogMessage message(LogEntry entry) {
+        LogLine line = entry.line();
+        return new LogMessage(
+                entry.id(),
+                time(entry.dateMicros()),
+                line.level(),
+                line.origin(),
+                line.key(),
+                entry.cause() == 0 ? null : entry.cause(),
+                line.text());
+    }
+
+    private CommandHistory commandLog(Call call) throws IOException {
+        var entries = new ArrayList<CommandHistory.Entry>();
+        for (CommandLog.Entry each : records.commandLog(call.get(MonitoringOperations.COUNT))) {
+            CommandLogLine line = each.line();
+            entries.add(
+                    new CommandHistory.Entry(
+                            each.id(),
+                            time(each.dateMicros()),
+                            line.type(),
+                            line.module(),
+                            line.pid(),
+                            line.phase(),
+                            line.text()));
+        }
+        return new CommandHistory(entries);
+    }
+
+    private static String time(long micros) {
+        return Dates.instant(micros).toString();
+    }
+
+    private Explanation why(Call call) throws IOException, CommandFailed {
+        ModuleHome module = modules.required(call.module());
+        String name = module.name();
+        String at = call.find(MonitoringOperations.AT);
+        // Dates are given without fractions, so the whole second is included.
+        long before =
+                at == null
+                        ? Long.MAX_VALUE
+                        : (DateArgument.parse(at, ZoneId.systemDefault()) + 1) * MICROS_PER_SECOND;
+        ModuleLog.Transition found = records.transition(name, before);
+        if (found.state() == 0) {
+            ModuleLog.requireReadable(module.log());
+            throw new CommandFailed(
+                    Problem.Code.NOT_FOUND,
+                    "the log of the module %s tells no state%s"
+                            .formatted(name, at == null ? "" : " until " + at));
+        }
+        return new Explanation(
+                name, Chain.tell(name, found.state(), lines(found.chain()), lines(found.remote())));
+    }
+
+    private static List<Chain.Line> lines(List<LogEntry> entries) {
+        return entries.stream()
+                .map(each -> new Chain.Line(each.id(), Dates.local(each.dateMicros()), each.line()))
+                .toList();
+    }
+
+    /** While a module runs, only its process writes to its log. */
+    private void write(Call call, boolean event) throws IOException, CommandFailed {
+        String module = modules.requiredActive(call.module()).name();
+        String text = call.get(MonitoringOperations.MESSAGE);
+        if (supervisor.runs(module)) {
+            String _ =
+                    supervisor
+                            .questions()
+                            .call(module, event ? "printe" : "printi", text)
+                            .accepted(call);
+        } else {
+            records.print(module, event, text);
+        }
+    }
+}

@@ -1,0 +1,202 @@
+package safekit.node.admin.handler.monitoring;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
+import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.Problem;
+import safekit.api.catalog.MonitoringOperations;
+import safekit.api.monitoring.ResourceValue;
+import safekit.api.monitoring.StateReport;
+import safekit.core.base.DisplayState;
+import safekit.core.base.ModuleState;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.service.Mode;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.supervision.ModuleReply;
+import safekit.node.admin.supervision.ModuleStates;
+import safekit.node.admin.supervision.Supervisor;
+import safekit.node.admin.warden.Records;
+import safekit.node.home.ModuleHome;
+
+/**
+ * Shows module states, and shows and sets resources.
+ *
+ * @param refusedMessages how many messages from other nodes were refused
+ */
+public record StateHandlers(
+        Modules modules,
+        Supervisor supervisor,
+        ModuleStates states,
+        Records records,
+        LongSupplier refusedMessages) {
+    private static final Pattern RESOURCE = Pattern.compile("[A-Za-z][A-Za-z0-9_-]*\\.\\S{1,200}");
+
+    public void register(Handlers handlers) {
+        handlers.add(MonitoringOperations.STATE, this::state);
+        handlers.add(MonitoringOperations.GET, this::get);
+        handlers.addAction(MonitoringOperations.SET, this::set);
+    }
+
+    private StateReport state(Call call) throws IOException, CommandFailed {
+        if (call.has(MonitoringOperations.QUIET)) {
+            return stateWord(call);
+        }
+        boolean verbose = call.has(MonitoringOperations.VERBOSE);
+        if (!call.has(Common.MODULE)) {
+            Long refused = verbose ? refusedMessages.getAsLong() : null;
+            return new StateReport(
+                    StateReport.View.LIST, statesOf(modules.configured()), refused, null, null);
+        }
+        if (!verbose) {
+            return stateOf(call.module(), StateReport.View.STATE);
+        }
+        ModuleHome module = modules.requiredActive(call.module());
+        String name = module.name();
+        List<StateReport.Resource> resources =
+                supervisor.runs(name)
+                        ? ResourceTable.parse(
+                                supervisor.questions().call(name, "state").accepted(call))
+                        : storedResources(module);
+        return new StateReport(
+                StateReport.View.RESOURCES,
+                statesOf(List.of(name)),
+                null,
+                resources,
+                CapturedScript.run(modules, module, "state", call));
+    }
+
+    /** The exit code stands for the state, so every failure has a code that no state has. */
+    private StateReport stateWord(Call call) throws CommandFailed {
+        try {
+            if (!call.has(Common.MODULE)) {
+                throw new CommandFailed(
+                        Problem.Code.INVALID_ARGUMENT, "state -lq needs the option -m AM");
+            }
+            return stateOf(call.module(), StateReport.View.WORD);
+        } catch (CommandFailed failed) {
+            throw failed.withExitCode(ModuleState.NO_STATE);
+        } catch (IOException e) {
+            throw new CommandFailed(Problem.Code.FAILED, String.valueOf(e.getMessage()))
+                    .withExitCode(ModuleState.NO_STATE);
+        }
+    }
+
+    private StateReport stateOf(String module, StateReport.View view)
+            throws IOException, CommandFailed {
+        return new StateReport(
+                view, statesOf(List.of(modules.requiredActive(module).name())), null, null, null);
+    }
+
+    private List<StateReport.Module> statesOf(List<String> names) throws IOException {
+        var all = new ArrayList<StateReport.Module>();
+        for (String name : names) {
+            all.add(StateReport.Module.of(name, states.of(name)));
+        }
+        return all;
+    }
+
+    /**
+     * The resources of a stopped module. They have their last values, except for those that are
+     * known to be different now.
+     */
+    private List<StateReport.Resource> storedResources(ModuleHome module) throws IOException {
+        Map<String, String> current = new LinkedHashMap<>();
+        current.put("state.local", states.of(module.name()).toString());
+        ModuleConfig config = modules.active(module.name());
+        if (config != null && config.mode() == Mode.MIRROR) {
+            current.put("state.remote", DisplayState.PEER_UNKNOWN.toString());
+            current.put(
+                    "usersetting.failover", supervisor.settings().failover(module) ? "on" : "off");
+        }
+        Map<String, StateReport.Resource> all = new LinkedHashMap<>();
+        current.forEach(
+                (name, value) -> all.put(name, new StateReport.Resource(name, value, null)));
+        for (Records.Resource each : records.resources(module.name())) {
+            String value = current.getOrDefault(each.name(), each.value());
+            all.put(
+                    each.name(),
+                    new StateReport.Resource(each.name(), value, ResourceTable.time(each.date())));
+        }
+        return List.copyOf(all.values());
+    }
+
+    private ResourceValue get(Call call) throws IOException, CommandFailed {
+        ModuleHome module = modules.requiredActive(call.module());
+        String name = module.name();
+        String resource = call.get(MonitoringOperations.RESOURCE);
+        if (supervisor.runs(name)) {
+            ModuleReply reply = supervisor.questions().call(name, "get", resource);
+            if (reply.errors().startsWith("Error: no resource ")) {
+                throw new CommandFailed(Problem.Code.NOT_FOUND, "no resource " + resource);
+            }
+            return new ResourceValue(
+                    name, resource, reply.accepted(call).replaceFirst("\n\\z", ""));
+        }
+        for (StateReport.Resource each : storedResources(module)) {
+            if (each.name().equals(resource)) {
+                return new ResourceValue(name, resource, each.value());
+            }
+        }
+        throw new CommandFailed(
+                        Problem.Code.NOT_FOUND,
+                        "the module %s has no resource %s".formatted(name, resource))
+                .advise("%s lists them", "safekit state -v -m " + name);
+    }
+
+    private void set(Call call) throws IOException, CommandFailed {
+        String name = modules.requiredActive(call.module()).name();
+        String resource = call.get(MonitoringOperations.RESOURCE);
+        String value = call.get(MonitoringOperations.VALUE);
+        requireSettable(resource);
+        ModuleConfig config = modules.active(name);
+        if (config != null && !resource.startsWith("custom.")) {
+            List<String> assigned =
+                    records.resources(name).stream().map(Records.Resource::name).toList();
+            new AssignmentCheck(config, assigned).warnIfDoubtful(resource, value, call);
+        }
+        if (supervisor.runs(name)) {
+            String _ =
+                    supervisor
+                            .questions()
+                            .call(name, "set", resource, value, call.author(), logging(call))
+                            .accepted(call);
+        } else {
+            records.setResource(name, resource, value, call.author());
+        }
+    }
+
+    /** Whether the module process is to log the assignment, in the words of its protocol. */
+    private static String logging(Call call) {
+        if (call.has(MonitoringOperations.NO_LOG)) {
+            return "no";
+        }
+        return call.has(MonitoringOperations.ALWAYS_LOG) ? "yes" : "default";
+    }
+
+    /** Refuses resources that follow the module's state or have a command of their own. */
+    private static void requireSettable(String resource) throws CommandFailed {
+        if (!RESOURCE.matcher(resource).matches()) {
+            throw new CommandFailed(
+                    Problem.Code.INVALID_ARGUMENT,
+                    "'%s' is no resource, expected: class.id, such as custom.test"
+                            .formatted(resource));
+        }
+        if (resource.startsWith("state.")) {
+            throw new CommandFailed(Problem.Code.INVALID_ARGUMENT, resource + " follows the module")
+                    .advise("use safekit start, stop, swap or prim");
+        }
+        if (resource.startsWith("usersetting.")) {
+            throw new CommandFailed(
+                    Problem.Code.INVALID_ARGUMENT,
+                    resource + " is set by its own command, such as safekit failover on|off");
+        }
+    }
+}

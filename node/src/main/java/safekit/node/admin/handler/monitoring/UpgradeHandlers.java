@@ -1,0 +1,106 @@
+package safekit.node.admin.handler.monitoring;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.function.Predicate;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
+import safekit.api.CommandFailed;
+import safekit.api.Problem;
+import safekit.api.catalog.UpgradeOperations;
+import safekit.api.monitoring.UpgradeStatus;
+import safekit.core.message.CommandText;
+import safekit.core.status.Condition;
+import safekit.core.status.Member;
+import safekit.core.upgrade.NodeReport;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.table.LocalModules;
+import safekit.node.home.Home;
+import safekit.node.home.ProductVersion;
+import safekit.node.systemd.ServiceManager;
+
+/**
+ * This node's part of {@code safekit upgrade}, which the command line directs. After its restart,
+ * safeadmin runs the installed version.
+ *
+ * @param awaitsStart whether safeadmin has yet to start a module
+ */
+public record UpgradeHandlers(Home home, LocalModules modules, Predicate<String> awaitsStart) {
+
+    public void register(Handlers handlers) {
+        handlers.add(UpgradeOperations.UPGRADE_NODE, _ -> new UpgradeStatus(report()));
+        handlers.addAction(UpgradeOperations.UPGRADE_RESTART, this::restart);
+    }
+
+    private NodeReport report() throws IOException {
+        var known = new ArrayList<NodeReport.Module>();
+        for (Member.ConfiguredModule each : modules.now()) {
+            Condition condition = each.condition();
+            if (condition != null) {
+                boolean pending = awaitsStart.test(each.module());
+                known.add(new NodeReport.Module(each.module(), each.mode(), condition, pending));
+            }
+        }
+        return new NodeReport("", "", ProductVersion.running(), installed(), known);
+    }
+
+    /** The version of the files in SAFE. safeadmin runs on a copy of those that it began with. */
+    private String installed() throws IOException {
+        try (var jar = new JarFile(home.safe().resolve("private/lib/safekit-node.jar").toFile())) {
+            Manifest manifest = jar.getManifest();
+            String version =
+                    manifest == null
+                            ? null
+                            : manifest.getMainAttributes()
+                                    .getValue(Attributes.Name.IMPLEMENTATION_VERSION);
+            return version == null ? ProductVersion.running() : version;
+        }
+    }
+
+    /**
+     * Lets systemd restart safeadmin, unless a module has changed its state since the plan was
+     * made: a node that has become primary must not restart.
+     */
+    private void restart(Call call) throws IOException, CommandFailed {
+        String now = NodeReport.states(report().modules());
+        if (!now.equals(call.text(UpgradeOperations.STATES))) {
+            throw new CommandFailed(
+                            Problem.Code.OUTDATED,
+                            "safeadmin does not restart, because modules have changed meanwhile")
+                    .because("now " + now);
+        }
+        if (!ServiceManager.ofThisProcess().isThere()) {
+            throw new CommandFailed(
+                            Problem.Code.UNSUPPORTED,
+                            "systemd did not start this safeadmin, so a person restarts it")
+                    .advise(
+                            "On that node: %s",
+                            "kill %1$d && tail --pid=%1$d -f /dev/null && %2$s"
+                                    .formatted(
+                                            ProcessHandle.current().pid(),
+                                            CommandText.startSafeadmin(
+                                                    home.safe().toString(),
+                                                    path -> Files.exists(Path.of(path)))));
+        }
+        Process systemctl =
+                new ProcessBuilder("systemctl", "--no-block", "restart", "safeadmin.service")
+                        .redirectErrorStream(true)
+                        .start();
+        try (var output = systemctl.getInputStream()) {
+            systemctl.getOutputStream().close();
+            String text = new String(output.readAllBytes(), StandardCharsets.UTF_8).strip();
+            if (systemctl.waitFor() != 0) {
+                throw new CommandFailed(Problem.Code.FAILED, "systemctl restart safeadmin")
+                        .because(text);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("safeadmin ends", e);
+        }
+    }
+}
