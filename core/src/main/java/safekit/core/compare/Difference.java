@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * Something of a module that is not the same on all its nodes, in words.
  *
- * @param nodes the nodes that should change, in the order of the cluster
+ * @param nodes the nodes on which to run the command, in the order of the cluster
  * @param sentence what differs, without a full stop
  * @param advice what to do on which node, up to the colon before the command
  * @param command the command that completes the repair on each of the nodes

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import safekit.core.bytes.Mismatch;
 import safekit.core.farm.MemberTable;
 
 /**
@@ -114,12 +115,12 @@ public final class Differences {
                     signatures.stream()
                             .map(group -> String.join(", ", group.names()))
                             .collect(Collectors.joining(" | "));
-            add(
+            addExport(
                     name,
                     Difference.Kind.FILES,
+                    all,
                     signatures,
-                    "The scripts or settings of the module %s differ: %s".formatted(name, sides),
-                    "Copy conf and bin of %3$s/%4$s from %1$s to %2$s, then run there");
+                    "The scripts or settings of the module %s differ: %s".formatted(name, sides));
         }
     }
 
@@ -135,20 +136,15 @@ public final class Differences {
             if (groups.size() < 2) {
                 continue;
             }
-            boolean key = setting.equals(SharedSettings.KEY);
-            String what =
-                    key
-                            ? "The module %s has different keys, so each node refuses what the"
-                                    + " others say: %s"
-                            : "The module %s has different %s: %s";
-            add(
-                    name,
-                    key ? Difference.Kind.KEY : Difference.Kind.SETTING,
-                    groups,
-                    key
-                            ? what.formatted(name, values(groups))
-                            : what.formatted(name, setting, values(groups)),
-                    key ? keyAdvice(name, groups) : copy("userconfig.xml"));
+            if (setting.equals(SharedSettings.KEY)) {
+                String sentence = Mismatch.ofModuleKeys(name, values(groups));
+                add(name, Difference.Kind.KEY, groups, sentence, keyAdvice(name, groups));
+            } else {
+                String sentence =
+                        "The module %s has different %s: %s"
+                                .formatted(name, setting, values(groups));
+                addExport(name, Difference.Kind.SETTING, all, groups, sentence);
+            }
         }
     }
 
@@ -167,11 +163,7 @@ public final class Differences {
     private static String keyAdvice(String name, List<Group> groups) {
         return groups.getFirst().value().equals(SharedSettings.NO_KEY)
                 ? "Run on %2$s: safekit module delkey -m " + name + ", then"
-                : copy("modulekey.dat");
-    }
-
-    private static String copy(String file) {
-        return "Copy %3$s/%4$s/conf/" + file + " from %1$s to %2$s, then run there";
+                : "Copy %3$s/%4$s/conf/modulekey.dat from %1$s to %2$s, then run there";
     }
 
     private static String values(List<Group> groups) {
@@ -194,8 +186,8 @@ public final class Differences {
     }
 
     /**
-     * Adds a difference that names the nodes outside the first group as those that must change.
-     * Every repair ends with configuring the module there.
+     * Adds a difference that names the nodes outside the first group as those that must change. The
+     * repair ends with configuring the module there.
      *
      * @param advice a pattern with places for the first node that is right, the nodes that must
      *     change, the directory of the modules and the module
@@ -213,5 +205,24 @@ public final class Differences {
                         sentence,
                         advice.formatted(right, String.join(", ", others), modules, name),
                         "safekit config -m " + name));
+    }
+
+    /**
+     * Adds a difference that is repaired by exporting the module from a node of the first group.
+     * The command lists the module's nodes, because "*" is refused for a mirror in a larger
+     * cluster.
+     */
+    private void addExport(
+            String name,
+            Difference.Kind kind,
+            List<Said> all,
+            List<Group> groups,
+            String sentence) {
+        String source = groups.getFirst().names().getFirst();
+        String nodes = all.stream().map(Said::node).sorted().collect(Collectors.joining(","));
+        String advice =
+                "To give all nodes the configuration of %1$s, run on %1$s".formatted(source);
+        String command = "safekit -H %s -E %s".formatted(nodes, name);
+        found.add(new Difference(name, kind, List.of(source), sentence, advice, command));
     }
 }

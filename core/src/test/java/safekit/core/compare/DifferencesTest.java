@@ -74,12 +74,12 @@ class DifferencesTest {
                                 node("node3", web(1, 2, rules))),
                         DIRECTORY);
         assertThat(found).singleElement().matches(Difference::isSerious);
-        assertThat(found.getFirst().nodes()).containsExactly("node2");
+        assertThat(found.getFirst().nodes()).containsExactly("node1");
         assertThat(found.getFirst().text())
                 .startsWith("The module web has different load balancing rules: node1, node3 has")
                 .endsWith(
-                        "Copy /opt/safekit/modules/web/conf/userconfig.xml from node1 to node2,"
-                                + " then run there: safekit config -m web");
+                        "To give all nodes the configuration of node1, run on node1:"
+                                + " safekit -H node1,node2,node3 -E web");
     }
 
     @Test
@@ -91,8 +91,8 @@ class DifferencesTest {
         assertThat(found).singleElement().matches(each -> !each.isSerious());
         assertThat(found.getFirst().text())
                 .isEqualTo(
-                        "The scripts or settings of the module web differ: node1 | node2. Copy conf"
-                                + " and bin of /opt/safekit/modules/web from node1 to node2, then"
-                                + " run there: safekit config -m web");
+                        "The scripts or settings of the module web differ: node1 | node2."
+                                + " To give all nodes the configuration of node1, run on node1:"
+                                + " safekit -H node1,node2 -E web");
     }
 }

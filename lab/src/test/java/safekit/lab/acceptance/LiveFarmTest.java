@@ -104,6 +104,12 @@ class LiveFarmTest extends OnServers {
                 assertThat(node.message("The module farm has different <what>"))
                         .contains("rules", other.name());
             }
+            Node first = nodes.getFirst();
+            String line = first.message("The module farm has different <what>");
+            assertThat(line).endsWith("run on node1: safekit -H node1,node2,node3 -E farm");
+            servers.allStopped();
+            first.safekit("-H", "node1,node2,node3", "-E", "farm").orThrow();
+            other.sh("grep on_port safekit/modules/farm/conf/userconfig.xml").orThrow();
         } finally {
             servers.allStopped();
             configure();
