@@ -12,6 +12,11 @@ public record Caller(String user, Role role, Origin origin) {
         WEB
     }
 
+    /** This caller with at most this role. */
+    public Caller limitedTo(Role limit) {
+        return role.includes(limit) ? new Caller(user, limit, origin) : this;
+    }
+
     /** Whether the caller is the Unix user root of a cluster node. */
     public boolean isRoot() {
         return origin != Origin.WEB && user.equals("root");

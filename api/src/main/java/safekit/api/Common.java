@@ -47,6 +47,10 @@ public final class Common {
     /** The request undoes an earlier step, so the command log records its command as failed. */
     public static final Parameter<Boolean> ROLLBACK = Parameter.flag("rollback");
 
+    /** In a forwarded request, the role of the original caller if that is below Admin. */
+    public static final Parameter<String> CALLER_ROLE =
+            Parameter.choice("callerrole", "MONITOR", "CONTROL", "ADMIN").withDefault("ADMIN");
+
     /** An action that declares this flag only checks when it is set: no job, and no audit. */
     public static final Parameter<Boolean> DRY_RUN =
             Parameter.flag("check").described("check only, and change nothing");
@@ -63,7 +67,8 @@ public final class Common {
                     TERMINAL,
                     COLOR,
                     DETACH,
-                    ROLLBACK);
+                    ROLLBACK,
+                    CALLER_ROLE);
 
     private Common() {}
 }

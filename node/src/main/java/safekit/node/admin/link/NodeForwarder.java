@@ -8,6 +8,7 @@ import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Operation;
 import safekit.api.Problem.Code;
+import safekit.api.Role;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Forwarder;
 import safekit.node.cluster.Cluster;
@@ -34,9 +35,11 @@ public record NodeForwarder(Home home, ClusterCommands clusters, Answer.Handler 
                     .advise("%s", "safekit -H %s %s".formatted(nodes.getFirst(), name));
         }
         boolean json = call.get(Common.OUTPUT).equals("json") && !JSON_WITH_BANNERS.contains(name);
+        Role role = call.caller().role();
         Arguments<?> forwarded =
                 call.arguments()
                         .with(Common.NODES, null)
+                        .with(Common.CALLER_ROLE, role == Role.ADMIN ? null : role.name())
                         .with(
                                 Common.TERMINAL,
                                 call.has(Common.TERMINAL) && nodes.size() == 1 && !json);

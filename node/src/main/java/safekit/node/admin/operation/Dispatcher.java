@@ -81,7 +81,7 @@ public final class Dispatcher {
     }
 
     /** Answers a request and returns its exit code. */
-    public int dispatch(Caller caller, Request request, Answer answer) {
+    public int dispatch(Caller connected, Request request, Answer answer) {
         Arguments<?> arguments;
         try {
             arguments = parse(request.arguments());
@@ -89,6 +89,7 @@ public final class Dispatcher {
             answer.error("Error: " + unreadable.sentence());
             return unreadable.exitCode();
         }
+        Caller caller = connected.limitedTo(Role.valueOf(arguments.get(Common.CALLER_ROLE)));
         var response = new Response(answer, arguments);
         var call =
                 new Call(arguments, caller, request.directory(), request.environment(), response);

@@ -187,6 +187,21 @@ class DispatcherTest {
     }
 
     @Test
+    void a_forwarded_request_can_lower_the_role_of_its_caller_but_not_raise_it() {
+        handlers.addAction(ClusterOperations.CONFIG, call -> call.step("a password"));
+        assertThat(run(ADMIN, "cluster config").code).isZero();
+        String id = "id=" + jobs.list().getFirst().id();
+
+        var node = new Caller("carl", Role.ADMIN, Origin.NODE);
+        assertThat(run(node, "job show", id).out).contains("a password");
+        assertThat(run(node, "job show", id, "callerrole=CONTROL").err)
+                .contains("needs the role Admin");
+        var web = new Caller("carl", Role.CONTROL, Origin.WEB);
+        assertThat(run(web, "job show", id, "callerrole=ADMIN").err)
+                .contains("needs the role Admin");
+    }
+
+    @Test
     void the_outcome_of_a_job_is_that_of_its_follow_up() throws InterruptedException {
         var settled = new CompletableFuture<String>();
         handlers.addAction(
