@@ -23,7 +23,6 @@ final class Commands {
                     "uninstall",
                     "safeagent",
                     "logsave",
-                    "module package",
                     "dump",
                     "snapshot",
                     "clean");

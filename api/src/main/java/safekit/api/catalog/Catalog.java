@@ -21,6 +21,7 @@ public final class Catalog {
         add(UpgradeOperations.SUBJECT);
         add(InitOperations.SUBJECT);
         add(ModuleOperations.SUBJECT);
+        add(ModuleFileOperations.SUBJECT);
         add(DeliveryOperations.SUBJECT);
         add(ClusterOperations.SUBJECT);
         add(ReplicationOperations.SUBJECT);

@@ -44,6 +44,11 @@ public final class ModuleOperations {
                     .asWord("AM.safe")
                     .described(
                             "an absolute path, or a name below SAFE/Application_Modules; by default the module's name");
+    public static final Parameter<String> TEMPLATE =
+            Parameter.text("template")
+                    .described("a name from module templates, for callers that cannot give paths");
+    public static final Parameter<byte[]> UPLOAD =
+            Parameter.bytes("content").described("the content of the .safe file, at most 512 KiB");
     public static final Parameter<String> PEER =
             Parameter.text("peer")
                     .asOption("--peer", "node")
@@ -67,7 +72,7 @@ public final class ModuleOperations {
     public static final Operation<InstalledModule> INSTALL =
             SUBJECT.action("module install", Role.ADMIN, InstalledModule.class)
                     .summary("install a module from a .safe file")
-                    .with(MODULE, NEW_ID, REINSTALL, Common.USER, ARCHIVE)
+                    .with(MODULE, NEW_ID, REINSTALL, Common.USER, ARCHIVE, TEMPLATE, UPLOAD)
                     .description(
                             "A template takes precedence over a backup of the same name. The command names the file that it used if that is a backup, or if several files have the name.")
                     .example(

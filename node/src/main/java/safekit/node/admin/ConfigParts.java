@@ -10,6 +10,7 @@ import safekit.node.admin.delivery.MissedConfigurations;
 import safekit.node.admin.delivery.ModuleDelivery;
 import safekit.node.admin.handler.config.ConfigHandlers;
 import safekit.node.admin.handler.config.DeliveryHandlers;
+import safekit.node.admin.handler.config.FileHandlers;
 import safekit.node.admin.handler.config.InstallHandlers;
 import safekit.node.admin.install.ConfigVersions;
 import safekit.node.admin.operation.Handlers;
@@ -41,6 +42,7 @@ final class ConfigParts {
         var installer = new Installer(services, lock, configurator);
         new InstallHandlers(services.modules(), cluster, installer, receiver).register(handlers);
         new ConfigHandlers(home, configurator, installer, receiver).register(handlers);
+        new FileHandlers(home, installer, receiver).register(handlers);
         new DeliveryHandlers(cluster, delivery, receiver).register(handlers);
     }
 

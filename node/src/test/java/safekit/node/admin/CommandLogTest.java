@@ -53,6 +53,13 @@ class CommandLogTest {
     }
 
     @Test
+    void an_export_without_nodes_is_refused() throws IOException {
+        TestNode.Result result = node.run("-E", MODULE);
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(result.err()).contains("as in safekit -H \"*\" -E mirror");
+    }
+
+    @Test
     void an_export_prints_each_warning_once() throws IOException {
         edit(
                 "</service>",

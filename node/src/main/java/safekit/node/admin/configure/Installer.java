@@ -10,10 +10,15 @@ import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.api.Problem;
+import safekit.api.catalog.ModuleFileOperations;
+import safekit.api.config.FileInfo;
 import safekit.api.config.InstalledModule;
+import safekit.node.admin.install.EditableFiles;
 import safekit.node.admin.install.History;
 import safekit.node.admin.install.Installation;
 import safekit.node.admin.install.RetainedQuarantines;
+import safekit.node.admin.install.TemporaryArchive;
 import safekit.node.disk.DurableFile;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Reporter;
@@ -65,6 +70,28 @@ public final class Installer {
         return new InstalledModule(name, done.id(), done.archive().toString());
     }
 
+    /** Like {@link #install}, for the content of a {@code .safe} file. */
+    public InstalledModule installUpload(
+            String name, byte[] content, int id, boolean reinstall, Reporter reporter)
+            throws IOException, CommandFailed {
+        if (content.length > ModuleFileOperations.MAX_CONTENT) {
+            throw new CommandFailed(
+                            Problem.Code.TOO_LARGE,
+                            "the uploaded file is larger than %d KiB"
+                                    .formatted(ModuleFileOperations.MAX_CONTENT >> 10))
+                    .advise(
+                            "copy it into "
+                                    + services.home().applicationModules()
+                                    + " and install it by its name");
+        }
+        try (var archive = new TemporaryArchive(services.home(), name)) {
+            Files.write(archive.file(), content);
+            InstalledModule installed =
+                    install(name, archive.file().toString(), id, reinstall, reporter);
+            return new InstalledModule(name, installed.id(), null);
+        }
+    }
+
     /**
      * Deconfigures and removes a stopped module.
      *
@@ -114,6 +141,38 @@ public final class Installer {
                                             module.current(),
                                             date,
                                             configurator.applyCommand(module)));
+                });
+    }
+
+    /** See {@link EditableFiles#write}. */
+    public FileInfo writeFile(
+            String name, String file, byte[] content, String expected, Reporter reporter)
+            throws IOException, CommandFailed {
+        return lock.get(
+                name,
+                reporter,
+                () -> {
+                    ModuleHome module = services.modules().required(name);
+                    String apply = configurator.applyCommand(module);
+                    FileInfo written = new EditableFiles(module).write(file, content, expected);
+                    reporter.step(
+                            "%s of %s is saved; to apply it: %s".formatted(file, name, apply));
+                    return written;
+                });
+    }
+
+    /** See {@link EditableFiles#delete}. */
+    public void deleteFile(String name, String file, String expected, Reporter reporter)
+            throws IOException, CommandFailed {
+        lock.run(
+                name,
+                reporter,
+                () -> {
+                    ModuleHome module = services.modules().required(name);
+                    String apply = configurator.applyCommand(module);
+                    new EditableFiles(module).delete(file, expected);
+                    reporter.step(
+                            "%s of %s is deleted; to apply that: %s".formatted(file, name, apply));
                 });
     }
 

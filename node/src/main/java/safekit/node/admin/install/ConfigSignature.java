@@ -67,7 +67,7 @@ public record ConfigSignature(String hex, long date) {
      * The hash of a file. It is read in pieces, because a module may have programs that are larger
      * than the memory of safeadmin.
      */
-    private static byte[] content(Path file) throws IOException {
+    static byte[] content(Path file) throws IOException {
         MessageDigest digest = sha256();
         try (InputStream in = Files.newInputStream(file)) {
             byte[] piece = new byte[PIECE];
@@ -78,7 +78,7 @@ public record ConfigSignature(String hex, long date) {
         return digest.digest();
     }
 
-    private static MessageDigest sha256() {
+    static MessageDigest sha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

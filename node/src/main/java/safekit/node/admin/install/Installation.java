@@ -5,16 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
-import safekit.core.config.Parsed;
-import safekit.core.config.xml.XmlBytes;
 import safekit.node.disk.DurableFile;
 import safekit.node.disk.FileTree;
 import safekit.node.home.Home;
@@ -25,14 +21,15 @@ import safekit.replication.quarantine.Quarantines;
 public final class Installation {
     public static final int LARGEST_ID = 10_000;
     private static final String KEY = "conf/modulekey.dat";
-    private static final Path BACKUPS = Path.of("backup");
 
     private final Home home;
     private final Modules modules;
+    private final Templates templates;
 
     public Installation(Home home, Modules modules) {
         this.home = home;
         this.modules = modules;
+        this.templates = new Templates(home);
     }
 
     /**
@@ -88,21 +85,13 @@ public final class Installation {
         }
         Files.createDirectories(module.userVar());
         modules.writeId(module, chosen);
-        boolean isBackup = archive.startsWith(home.applicationModules().resolve(BACKUPS));
+        boolean isBackup = templates.isBackup(archive);
         return new Installed(chosen, archive, isBackup, found.size() > 1, warnings);
     }
 
     /** The userconfig.xml in a {@code .safe} file, which is searched as {@link #install} does. */
     public String template(String file) throws IOException, CommandFailed {
-        Path archive = find(file).getFirst();
-        Parsed<String> text =
-                XmlBytes.decode(
-                        archive + ": conf/userconfig.xml", ModuleArchive.userconfig(archive));
-        if (!text.isUsable()) {
-            throw new CommandFailed(
-                    Problem.Code.INVALID_CONFIGURATION, text.findings().getFirst().text());
-        }
-        return text.usable();
+        return Templates.userconfig(find(file).getFirst());
     }
 
     /**
@@ -116,7 +105,7 @@ public final class Installation {
     public @Nullable Path uninstall(String name, List<Path> directories)
             throws IOException, CommandFailed {
         ModuleHome module = modules.required(name);
-        Path backup = home.applicationModules().resolve(BACKUPS).resolve(name + ".safe");
+        Path backup = templates.backups().resolve(name + ".safe");
         boolean hasKey = Files.exists(module.current().resolve(KEY));
         ModuleArchive.pack(module.current(), backup);
         discard(name, directories);
@@ -197,28 +186,14 @@ public final class Installation {
             }
             return List.of(path);
         }
-        Path root = home.applicationModules();
-        if (Files.isDirectory(root)) {
-            String wanted = file.endsWith(".safe") ? file : file + ".safe";
-            try (Stream<Path> paths = Files.walk(root, 3)) {
-                List<Path> found =
-                        paths.filter(Files::isRegularFile)
-                                .filter(each -> root.relativize(each).endsWith(wanted))
-                                .sorted(
-                                        Comparator.comparing(
-                                                        (Path each) ->
-                                                                root.relativize(each)
-                                                                        .startsWith(BACKUPS))
-                                                .thenComparing(Comparator.naturalOrder()))
-                                .toList();
-                if (!found.isEmpty()) {
-                    return found;
-                }
-            }
+        List<Path> found = templates.named(file);
+        if (found.isEmpty()) {
+            throw new CommandFailed(
+                            Problem.Code.NOT_FOUND,
+                            "there is no file %s below %s"
+                                    .formatted(file, home.applicationModules()))
+                    .advise("give an absolute path");
         }
-        throw new CommandFailed(
-                        Problem.Code.NOT_FOUND,
-                        "there is no file %s below %s".formatted(file, root))
-                .advise("give an absolute path");
+        return found;
     }
 }

@@ -6,6 +6,8 @@
  *   <li>{@link safekit.node.admin.install.Modules}: which modules are installed, their ids.
  *   <li>{@link safekit.node.admin.install.ModuleArchive}: {@code .safe} files, which are zips.
  *   <li>{@link safekit.node.admin.install.Installation}: install, uninstall.
+ *   <li>{@link safekit.node.admin.install.Templates}: the files that can be installed by name.
+ *   <li>{@link safekit.node.admin.install.EditableFiles}: reads and writes single files.
  *   <li>{@link safekit.node.admin.install.Configuration}: config, confcheck, confinfo, deconfig;
  *       {@link safekit.node.admin.install.CheckedConfiguration} is the checked result of reading
  *       userconfig.xml.

@@ -1,8 +1,13 @@
 package safekit.node.admin.handler.config;
 
+import static safekit.api.catalog.ModuleOperations.ARCHIVE;
+import static safekit.api.catalog.ModuleOperations.TEMPLATE;
+import static safekit.api.catalog.ModuleOperations.UPLOAD;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Problem;
@@ -51,13 +56,26 @@ public record InstallHandlers(
         if (id != null && id == 0) {
             throw new CommandFailed(Problem.Code.INVALID_ARGUMENT, "a module id is at least 1");
         }
+        if (Stream.of(ARCHIVE, TEMPLATE, UPLOAD).filter(call::has).count() > 1) {
+            throw new CommandFailed(
+                    Problem.Code.INVALID_ARGUMENT,
+                    "module install takes only one of file, template and content");
+        }
+        if (call.text(TEMPLATE).startsWith("/")) {
+            throw new CommandFailed(
+                            Problem.Code.INVALID_ARGUMENT,
+                            "a template has a name, not an absolute path")
+                    .advise("%s lists the names", "safekit module templates");
+        }
         deliveries.beforeLocalChange(call.module());
-        return installer.install(
-                call.module(),
-                call.find(ModuleOperations.ARCHIVE),
-                id == null ? 0 : id,
-                call.has(ModuleOperations.REINSTALL),
-                call);
+        int wantedId = id == null ? 0 : id;
+        boolean reinstall = call.has(ModuleOperations.REINSTALL);
+        if (call.has(UPLOAD)) {
+            return installer.installUpload(
+                    call.module(), call.get(UPLOAD), wantedId, reinstall, call);
+        }
+        String file = call.find(call.has(TEMPLATE) ? TEMPLATE : ARCHIVE);
+        return installer.install(call.module(), file, wantedId, reinstall, call);
     }
 
     private void uninstall(Call call) throws IOException, CommandFailed {

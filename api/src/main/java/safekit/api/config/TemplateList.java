@@ -1,0 +1,28 @@
+package safekit.api.config;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import safekit.api.Printer;
+import safekit.api.Result;
+
+/** The {@code .safe} files below {@code SAFE/Application_Modules}, with backups last. */
+public record TemplateList(List<Template> templates) implements Result {
+    /**
+     * One file.
+     *
+     * @param name what {@code module install} takes, such as {@code generic/mirror.safe}
+     * @param mode {@code mirror}, {@code farm} or {@code light}; null if there is an error
+     * @param backup whether it is the backup of an uninstalled module
+     * @param error why its configuration cannot be read; null if it can
+     */
+    public record Template(
+            String name, @Nullable String mode, boolean backup, @Nullable String error) {}
+
+    @Override
+    public void print(Printer out) {
+        for (Template each : templates) {
+            String detail = each.mode() == null ? "unreadable: " + each.error() : each.mode();
+            out.line("%-32s %s".formatted(each.name(), detail));
+        }
+    }
+}

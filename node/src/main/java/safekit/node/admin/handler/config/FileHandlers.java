@@ -1,0 +1,100 @@
+package safekit.node.admin.handler.config;
+
+import static safekit.api.catalog.ModuleFileOperations.CONTENT;
+import static safekit.api.catalog.ModuleFileOperations.EXPECTED;
+import static safekit.api.catalog.ModuleFileOperations.NAME;
+import static safekit.api.catalog.ModuleFileOperations.SOURCE;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
+import java.util.function.Consumer;
+import safekit.api.Caller;
+import safekit.api.CommandFailed;
+import safekit.api.Problem;
+import safekit.api.catalog.ModuleFileOperations;
+import safekit.api.config.ArchivePiece;
+import safekit.api.config.FileInfo;
+import safekit.node.admin.configure.Installer;
+import safekit.node.admin.delivery.DeliveryReceiver;
+import safekit.node.admin.install.Delivery;
+import safekit.node.admin.install.EditableFiles;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.install.Templates;
+import safekit.node.admin.install.TemporaryArchive;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Handlers;
+import safekit.node.home.Home;
+import safekit.node.home.ModuleHome;
+
+/** Edits and packages the files of modules, and lists templates. */
+public record FileHandlers(Home home, Installer installer, DeliveryReceiver deliveries) {
+
+    public void register(Handlers handlers) {
+        handlers.add(ModuleFileOperations.TEMPLATES, _ -> new Templates(home).list());
+        handlers.addAction(ModuleFileOperations.PACKAGE, this::pack);
+        handlers.addStream(ModuleFileOperations.DOWNLOAD, this::download);
+        handlers.add(ModuleFileOperations.LIST, call -> new EditableFiles(module(call)).list());
+        handlers.add(
+                ModuleFileOperations.READ,
+                call -> new EditableFiles(module(call)).read(call.get(NAME)));
+        handlers.add(ModuleFileOperations.WRITE, this::write);
+        handlers.addAction(ModuleFileOperations.DELETE, this::delete);
+    }
+
+    private ModuleHome module(Call call) throws IOException, CommandFailed {
+        return new Modules(home).required(call.module());
+    }
+
+    private FileInfo write(Call call) throws IOException, CommandFailed {
+        if (call.has(SOURCE) == call.has(CONTENT)) {
+            throw new CommandFailed(
+                            Problem.Code.INVALID_ARGUMENT,
+                            "module file write needs exactly one source for the new content")
+                    .advise("name a file with --from");
+        }
+        byte[] content =
+                call.has(SOURCE) ? EditableFiles.readLimited(call.path(SOURCE)) : call.get(CONTENT);
+        deliveries.beforeLocalChange(call.module());
+        return installer.writeFile(
+                call.module(), call.get(NAME), content, call.get(EXPECTED), call);
+    }
+
+    private void delete(Call call) throws IOException, CommandFailed {
+        deliveries.beforeLocalChange(call.module());
+        installer.deleteFile(call.module(), call.get(NAME), call.get(EXPECTED), call);
+    }
+
+    private void pack(Call call) throws IOException, CommandFailed {
+        ModuleHome module = module(call);
+        Path target = call.path(ModuleFileOperations.TARGET);
+        UserPrincipal owner = null;
+        if (call.caller().origin() == Caller.Origin.LOCAL) {
+            var accounts = target.getFileSystem().getUserPrincipalLookupService();
+            owner = accounts.lookupPrincipalByName(call.caller().user());
+        }
+        try (var archive = new TemporaryArchive(home, module.name())) {
+            archive.pack(module.current());
+            archive.saveAs(target, owner);
+        }
+        call.step("The module %s is packed into %s".formatted(module.name(), target));
+    }
+
+    private void download(Call call, Consumer<ArchivePiece> pieces)
+            throws IOException, CommandFailed {
+        ModuleHome module = module(call);
+        try (var archive = new TemporaryArchive(home, module.name())) {
+            archive.pack(module.current());
+            long size = Files.size(archive.file());
+            try (InputStream in = Files.newInputStream(archive.file())) {
+                for (byte[] piece = in.readNBytes(Delivery.PIECE);
+                        piece.length > 0 && !call.isAbandoned();
+                        piece = in.readNBytes(Delivery.PIECE)) {
+                    pieces.accept(new ArchivePiece(size, piece));
+                }
+            }
+        }
+    }
+}
