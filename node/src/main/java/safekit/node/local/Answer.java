@@ -101,7 +101,8 @@ public final class Answer implements Reporter {
         return abandoned;
     }
 
-    void abandon() {
+    /** Notes that the caller waits for no answer any more. */
+    public void abandon() {
         abandoned = true;
     }
 

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import safekit.node.disk.FileTree;
 import safekit.node.home.ModuleHome;
 
 /** What the command log, the configuration history and the output of {@code -E} record. */
@@ -57,6 +59,26 @@ class CommandLogTest {
         TestNode.Result result = node.run("-E", MODULE);
         assertThat(result.code()).isEqualTo(1);
         assertThat(result.err()).contains("as in safekit -H \"*\" -E mirror");
+    }
+
+    @Test
+    void a_cancelled_export_kills_its_script_and_keeps_the_active_configuration() throws Exception {
+        String active = Files.readString(mirror.safeconf());
+        Path started = directory.resolve("started");
+        Path script = mirror.current().resolve("bin/postconfig");
+        Files.writeString(script, "#!/bin/sh\ntouch %s\nsleep 1000\n".formatted(started));
+        FileTree.makeExecutable(script);
+        edit("3000", "4000");
+        var export = new FutureTask<>(() -> export("node1"));
+        Thread.ofPlatform().start(export);
+        TestNode.await("the script runs", () -> Files.exists(started));
+        String job = node.run("job list").out().lines().toList().getLast().split(" ", -1)[0];
+        TestNode.ok(node.run("job cancel", "id=" + job));
+        TestNode.await("the export ends", export::isDone);
+        assertThat(export.get().err()).contains("the job was cancelled").doesNotContain("answer");
+        assertThat(mirror.safeconf()).hasContent(active);
+        Files.delete(script);
+        TestNode.ok(node.run("config", MODULE));
     }
 
     @Test

@@ -31,7 +31,8 @@ public final class InstallLock {
     private record Holder(String module, @Nullable JobSummary job) {
         String notice() {
             if (job == null) {
-                return "waiting for safekit -E, which is configuring the module " + module;
+                return "waiting for safekit -E, which is configuring the module %s; to find its job: safekit -H \"*\" job list"
+                        .formatted(module);
             }
             return "waiting for the job %1$d (%2$s of %3$s, by %4$s); to end it: safekit job cancel %1$d"
                     .formatted(job.id(), job.operation(), module, job.author());

@@ -10,8 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
@@ -38,6 +40,7 @@ public final class ModuleDelivery {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(15);
 
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
+    private static final Duration CANCEL_POLL = Duration.ofMillis(10);
 
     private final Home home;
     private final ClusterCommands cluster;
@@ -128,7 +131,7 @@ public final class ModuleDelivery {
         private final NodeSession.Opener sessions;
         private final Call call;
         private final DeliverySteps.Context context;
-        private final List<NodeSession> open = new ArrayList<>();
+        private final Map<String, NodeSession> open = new HashMap<>();
         private final Map<String, DeliverySteps> steps = new HashMap<>();
         private final Set<String> begun = new HashSet<>();
         private long highestKnown;
@@ -176,7 +179,7 @@ public final class ModuleDelivery {
         }
 
         private void add(String node, NodeSession session) {
-            open.add(session);
+            open.put(node, session);
             steps.put(node, new DeliverySteps(context, node, session));
         }
 
@@ -219,17 +222,40 @@ public final class ModuleDelivery {
                     }
                     var request = isRecipient ? DeliveryOperations.CHECK : DeliveryOperations.HOLD;
                     yield (isHere || on.send(content))
-                            && on.propose(request, version, sender, nodes, content);
+                            && cancellable(
+                                    node,
+                                    () -> on.propose(request, version, sender, nodes, content));
                 }
-                case APPLY -> !isRecipient || on.apply();
+                case APPLY -> !isRecipient || cancellable(node, on::apply);
                 case END -> on.end();
                 case UNDO -> !begun.contains(node) || on.undo();
             };
         }
 
+        /**
+         * Runs a step in which a script may hang. If the job is cancelled, this closes the session,
+         * which makes the node kill the script, and opens a new one for the rollback.
+         */
+        private boolean cancellable(String node, Supplier<Boolean> step) {
+            var thread = Thread.ofPlatform().name("delivery to " + node).daemon();
+            CompletableFuture<Boolean> done = CompletableFuture.supplyAsync(step, thread::start);
+            while (!done.isDone() && !call.isCancelled()) {
+                LockSupport.parkNanos(CANCEL_POLL.toNanos());
+            }
+            if (!done.isDone()) {
+                try {
+                    Objects.requireNonNull(open.get(node)).close();
+                    add(node, sessions.open(node));
+                } catch (IOException | CommandFailed unreachable) {
+                    call.warn(node + ": " + unreachable.getMessage());
+                }
+            }
+            return done.join();
+        }
+
         @Override
         public void close() throws IOException {
-            for (NodeSession session : open) {
+            for (NodeSession session : open.values()) {
                 session.close();
             }
         }

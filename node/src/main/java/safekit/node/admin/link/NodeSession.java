@@ -133,6 +133,7 @@ public interface NodeSession extends AutoCloseable {
         private final Answer.Handler handler;
         private final String user;
         private volatile boolean closed;
+        private volatile @Nullable Answer current;
 
         private Here(Answer.Handler handler, String user) {
             this.handler = handler;
@@ -141,12 +142,18 @@ public interface NodeSession extends AutoCloseable {
 
         @Override
         public int ask(Request request, Consumer<Output> sink) throws IOException {
-            return handler.answer(request, new Answer(new Collected(sink), () -> user));
+            var answer = new Answer(new Collected(sink), () -> user);
+            current = answer;
+            return handler.answer(request, answer);
         }
 
         @Override
         public void close() {
             closed = true;
+            Answer answer = current;
+            if (answer != null) {
+                answer.abandon();
+            }
         }
 
         private final class Collected implements MessageChannel {
