@@ -26,7 +26,7 @@ public final class InitOperations {
                     .asWord("AM.safe")
                     .described("the template; by default mirror.safe");
 
-    /** The file name of an installed template, for callers that cannot give a path. */
+    /** A name that {@code module templates} lists, for callers that cannot give a path. */
     public static final Parameter<String> TEMPLATE =
             Parameter.name("template").withDefault("mirror.safe");
 

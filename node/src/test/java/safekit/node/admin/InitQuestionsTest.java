@@ -54,7 +54,10 @@ class InitQuestionsTest {
         assertThat(node.run("init questions", "output=json").out())
                 .startsWith("{\"questions\":[{\"key\":\"node\"")
                 .contains("\"key\":\"ip\"", "\"key\":\"directory\"");
-        refused("is not the file name of a template", "init questions", "template=../x.safe");
+        assertThat(node.run("init questions", "template=generic/mirror.safe").out())
+                .contains("--directory");
+        refused("is not the name of a template", "init questions", "template=/x.safe");
+        refused("there is no file", "init questions", "template=../generic/mirror.safe");
 
         TestNode.Result verdict =
                 node.run("init verify", "node=127.0.0.1", "module=db", "output=json");

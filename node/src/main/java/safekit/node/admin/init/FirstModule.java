@@ -56,10 +56,9 @@ public record FirstModule(
             return call.get(InitOperations.FILE);
         }
         String name = call.get(InitOperations.TEMPLATE);
-        if (name.contains("/")) {
+        if (name.startsWith("/")) {
             throw new CommandFailed(
-                    Code.INVALID_ARGUMENT,
-                    "'%s' is not the file name of a template".formatted(name));
+                    Code.INVALID_ARGUMENT, "'%s' is not the name of a template".formatted(name));
         }
         return name;
     }
