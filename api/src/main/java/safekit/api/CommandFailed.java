@@ -20,11 +20,6 @@ public final class CommandFailed extends Exception {
         this(problem, 1);
     }
 
-    // TRANSITIONAL: goes when every failure has a code.
-    public CommandFailed(String message) {
-        this(Problem.Code.FAILED, message);
-    }
-
     private CommandFailed(Problem problem, int exitCode) {
         super(problem.text());
         this.problem = problem;

@@ -92,7 +92,7 @@ class RoomsTest {
     @Test
     void the_packages_of_safeadmin_are_used_from_above_only() {
         areUsedFromAboveOnly(
-                Stream.of("", ".command", ".table", ".supervision", ".warden")
+                Stream.of("", ".operation", ".table", ".supervision", ".warden")
                         .map("safekit.node.admin"::concat)
                         .toList());
     }

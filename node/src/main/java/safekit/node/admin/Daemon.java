@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Caller;
 import safekit.api.CommandFailed;
+import safekit.api.Problem;
 import safekit.core.base.ModuleState;
 import safekit.core.compare.SharedSettings;
 import safekit.core.config.module.ModuleConfig;
@@ -24,38 +25,10 @@ import safekit.core.local.LocalMessage.Request;
 import safekit.core.message.CommandLogLine;
 import safekit.core.mirror.Command;
 import safekit.core.mirror.Order;
-import safekit.node.admin.command.Commands;
 import safekit.node.admin.configure.Services;
 import safekit.node.admin.handler.JobHandlers;
-import safekit.node.admin.handler.cluster.ClusterHandlers;
-import safekit.node.admin.handler.cluster.InitHandlers;
-import safekit.node.admin.handler.cluster.TopologyHandlers;
-import safekit.node.admin.handler.control.AllNodesHandlers;
-import safekit.node.admin.handler.control.DrainHandlers;
-import safekit.node.admin.handler.control.LoopHandlers;
-import safekit.node.admin.handler.control.MaintenanceHandlers;
-import safekit.node.admin.handler.control.ResyncProgress;
-import safekit.node.admin.handler.control.StartHandlers;
-import safekit.node.admin.handler.control.StopHandlers;
-import safekit.node.admin.handler.control.SwitchHandlers;
-import safekit.node.admin.handler.control.Transitions;
-import safekit.node.admin.handler.control.WaitHandlers;
-import safekit.node.admin.handler.data.AddressHandlers;
-import safekit.node.admin.handler.data.FarmHandlers;
-import safekit.node.admin.handler.data.QuarantineHandlers;
-import safekit.node.admin.handler.monitoring.LogHandlers;
-import safekit.node.admin.handler.monitoring.ProcessHandlers;
-import safekit.node.admin.handler.monitoring.StateHandlers;
-import safekit.node.admin.handler.monitoring.StatusHandlers;
-import safekit.node.admin.handler.monitoring.UpgradeHandlers;
-import safekit.node.admin.handler.monitoring.VersionHandlers;
-import safekit.node.admin.handler.monitoring.WhatIfHandlers;
-import safekit.node.admin.handler.replication.ComparisonHandlers;
-import safekit.node.admin.handler.replication.ResyncHandlers;
-import safekit.node.admin.health.CurrentMembers;
 import safekit.node.admin.health.ModuleProbe;
 import safekit.node.admin.init.FirstModule;
-import safekit.node.admin.init.LocalChecks;
 import safekit.node.admin.install.ConfigSignature;
 import safekit.node.admin.install.Configuration;
 import safekit.node.admin.install.Modules;
@@ -71,7 +44,6 @@ import safekit.node.admin.supervision.BootStarts;
 import safekit.node.admin.supervision.ClusterSight;
 import safekit.node.admin.supervision.Endings;
 import safekit.node.admin.supervision.Launcher;
-import safekit.node.admin.supervision.ModuleCalls;
 import safekit.node.admin.supervision.ModuleStates;
 import safekit.node.admin.supervision.Reserve;
 import safekit.node.admin.supervision.Shutdown;
@@ -82,7 +54,6 @@ import safekit.node.admin.table.KnownNodes;
 import safekit.node.admin.table.LocalModules;
 import safekit.node.admin.table.MirrorPairs;
 import safekit.node.admin.table.ModuleConditions;
-import safekit.node.admin.topology.LocalClusterChange;
 import safekit.node.admin.topology.Topology;
 import safekit.node.admin.warden.Cleaner;
 import safekit.node.admin.warden.Records;
@@ -117,7 +88,6 @@ final class Daemon implements AutoCloseable {
     private volatile boolean adopted;
 
     private final ConfigParts configParts;
-    private final Commands commands;
     private final Handlers handlers = new Handlers();
     private final Jobs jobs;
     private final Dispatcher dispatcher;
@@ -204,8 +174,7 @@ final class Daemon implements AutoCloseable {
                         new NodeForwarder(home, cluster, this::answerHere),
                         parts.records(),
                         problems::refreshSoon);
-        this.commands = new Commands(dispatcher, problems::refreshSoon);
-        this.here = dispatcher.entry(Caller.Origin.NODE, commands);
+        this.here = dispatcher.entry(Caller.Origin.NODE);
         Endings endings = new Endings(parts.records());
         this.conditions =
                 new ModuleConditions(
@@ -240,60 +209,24 @@ final class Daemon implements AutoCloseable {
         var probe =
                 new ModuleProbe(supervisor.questions(), conditions, supervisor.settings().sight());
         this.health = new HealthParts(home, cluster, members, probe, handlers, here);
-        register(parts.records(), nodes);
-        registerControl(parts.records(), stops);
+        register(services, parts.records());
     }
 
-    private void registerControl(Records records, Stops stops) {
-        ModuleCalls calls = supervisor.questions();
+    private void register(Services services, Records records) {
         var query = new NodeQuery(home, cluster, here);
-        var resyncs = new ResyncProgress(supervisor, query);
-        var transitions = new Transitions(supervisor, records, resyncs);
-        new AllNodesHandlers(handlers, cluster, query, states, resyncs).register();
-        new StartHandlers(modules, supervisor, bootStarts, stops, transitions).register(handlers);
-        new StopHandlers(modules, supervisor, bootStarts, stops, transitions).register(handlers);
-        new WaitHandlers(modules, supervisor, bootStarts, states, new Endings(records), resyncs)
-                .register(handlers);
-        new LoopHandlers(modules, supervisor).register(handlers);
-        var switches = new SwitchHandlers(home, modules, supervisor, records);
-        switches.register(handlers);
-        problems.addSource("the switches", switches::notices);
-        new MaintenanceHandlers(modules, states, maintenance, members).register(handlers);
-        new DrainHandlers(
-                        modules,
-                        states,
-                        maintenance,
-                        members,
-                        new LocalModules(modules, conditions, calls))
-                .register(handlers);
-        new ResyncHandlers(modules, supervisor, records).register(handlers);
-        new ComparisonHandlers(modules, calls).register(handlers);
-    }
-
-    private void register(Records records, KnownNodes nodes) {
-        problems.addSource("the command log", records::problems);
-        new JobHandlers(jobs).register(handlers);
-        events.register(handlers, modules, cluster, nodes, new NodeQuery(home, cluster, here));
-        new ProcessHandlers(home).register(handlers);
-        new FarmHandlers(modules, supervisor).register(handlers);
-        new AddressHandlers(modules, supervisor).register(handlers);
-        var change = new LocalClusterChange(home, cluster, modules, supervisor);
-        new ClusterHandlers(home, cluster, change, supervisor, nodes).register(handlers);
-        new TopologyHandlers(topology, cluster, listener).register(handlers);
-        var creation = new FirstModule(home, cluster, topology, here, configParts.delivery());
-        new InitHandlers(creation, new LocalChecks(home, modules), modules).register(handlers);
-        var quarantines = new QuarantineHandlers(home, modules, supervisor);
-        quarantines.register(handlers);
-        problems.addSource("the quarantines", quarantines::problems);
-        new WhatIfHandlers(modules, supervisor, states, records).register(handlers);
-        var current = new CurrentMembers(new NodeQuery(home, cluster, here)::ask);
         var local = new LocalModules(modules, conditions, supervisor.questions());
-        new StatusHandlers(home, modules, cluster, nodes, local, current).register(handlers);
-        new UpgradeHandlers(home, local, bootStarts::awaits).register(handlers);
-        new LogHandlers(modules, supervisor, records).register(handlers);
-        new VersionHandlers(modules).register(handlers);
-        new StateHandlers(modules, supervisor, states, records, members::refused)
-                .register(handlers);
+        var shared = new HandlerParts(services, records, members, states, local, bootStarts, query);
+        shared.registerMonitoring(handlers, problems);
+        shared.registerControl(handlers, maintenance, problems);
+        shared.registerData(handlers, problems);
+        shared.registerCluster(
+                handlers,
+                topology,
+                listener,
+                new FirstModule(home, cluster, topology, here, configParts.delivery()));
+        events.register(handlers, modules, cluster, services.nodes(), query);
+        new JobHandlers(jobs).register(handlers);
+        handlers.requireComplete();
     }
 
     /**
@@ -319,8 +252,7 @@ final class Daemon implements AutoCloseable {
         problems.addSource("the data volumes", volumes);
         topology.recover();
         health.start(problems);
-        return LocalServer.open(
-                home.controlSocket(), dispatcher.entry(Caller.Origin.LOCAL, commands));
+        return LocalServer.open(home.controlSocket(), dispatcher.entry(Caller.Origin.LOCAL));
     }
 
     private int answerHere(Request request, Answer answer) throws IOException {
@@ -465,7 +397,7 @@ final class Daemon implements AutoCloseable {
     private MemberTable own() throws IOException, CommandFailed {
         MemberTable.Confinfo confinfo = cluster.confinfo();
         if (confinfo == null) {
-            throw new CommandFailed("the cluster is not configured");
+            throw new CommandFailed(Problem.Code.CONFLICT, "the cluster is not configured");
         }
         List<MemberTable.Module> table = new ArrayList<>();
         for (String name : modules.configured()) {

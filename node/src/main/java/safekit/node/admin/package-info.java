@@ -1,16 +1,17 @@
 /**
- * The daemon safeadmin, which runs once on each node.
+ * The daemon safeadmin, which runs once on each node. {@link safekit.node.admin.Main} starts it,
+ * and {@link safekit.node.admin.Daemon} and the {@code *Parts} classes connect the packages below:
  *
  * <ul>
- *   <li>{@link safekit.node.admin.Main}: starts it; {@link safekit.node.admin.Daemon}: connects its
- *       parts; {@code PublicSight}: what the web pages may show.
- *   <li>{@code safekit.node.admin.command}: what it does when somebody types {@code safekit ...}.
- *   <li>{@code safekit.node.admin.table}: what the nodes tell each other of their modules.
- *   <li>{@code safekit.node.admin.supervision}: the module processes: start, watch, restart, adopt.
- *   <li>{@code safekit.node.admin.warden}: speaks for a stopped module, and cleans up after a dead
- *       one.
+ *   <li>{@code operation}, {@code job} and {@code handler} carry out the operations of the catalog.
+ *   <li>{@code link} connects the daemons of a cluster, and {@code event} publishes their changes.
+ *   <li>{@code configure} and {@code install} manage a module's files, and {@code delivery} brings
+ *       them to other nodes. {@code topology} changes the cluster, and {@code init} creates a first
+ *       module.
+ *   <li>{@code health}, {@code volume} and {@code maintenance} run in the background.
+ *   <li>{@code table} holds what the nodes report to each other about their modules.
+ *   <li>{@code supervision} starts, watches, restarts and adopts module processes.
+ *   <li>{@code warden} stands in for a stopped module and cleans up after a crashed one.
  * </ul>
- *
- * Each of them uses only those below it.
  */
 package safekit.node.admin;

@@ -7,7 +7,7 @@ import safekit.core.local.LocalMessage.Output;
 import safekit.core.local.LocalMessage.Request;
 
 /** The answer to a request, while it is written. Thread-safe. */
-public final class Answer implements Reporter {
+public final class Answer {
     private static final int PIECE = 65_536;
 
     private final MessageChannel connection;
@@ -72,32 +72,7 @@ public final class Answer implements Reporter {
     }
 
     /** Whether the caller has gone and waits for no answer. */
-    @Override
     public boolean isAbandoned() {
-        return abandoned;
-    }
-
-    // TRANSITIONAL: Answer is no Reporter once the old path is deleted.
-    @Override
-    public void step(String text) {
-        line(text);
-    }
-
-    @Override
-    public void warn(String text) {
-        error(text);
-    }
-
-    @Override
-    public void scriptOutput(byte[] bytes) {
-        bytes(1, bytes);
-    }
-
-    @Override
-    public void progress(safekit.api.Progress progress) {}
-
-    @Override
-    public boolean isCancelled() {
         return abandoned;
     }
 

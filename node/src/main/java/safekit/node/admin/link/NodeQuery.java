@@ -1,8 +1,6 @@
 package safekit.node.admin.link;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -47,22 +45,10 @@ public final class NodeQuery {
     /** Like {@link #ask}, but closes the connection to another node when {@code end} completes. */
     public String askUntil(String node, Request request, CompletableFuture<?> end)
             throws IOException, CommandFailed {
-        var out = new ByteArrayOutputStream();
-        var errors = new ByteArrayOutputStream();
         try (NodeSession session = open(node)) {
             var _ = end.thenRun(() -> close(session));
-            int code =
-                    session.ask(
-                            request,
-                            output ->
-                                    (output.stream() == 1 ? out : errors)
-                                            .writeBytes(output.bytes()));
-            if (code != 0) {
-                String reason = errors.toString(StandardCharsets.UTF_8).strip();
-                throw new CommandFailed(reason.replaceFirst("^Error: ", ""));
-            }
+            return session.call(request);
         }
-        return out.toString(StandardCharsets.UTF_8);
     }
 
     /** Connects to the safeadmin of another node, for a request whose answer has no end. */

@@ -52,34 +52,6 @@ public final class Dispatcher {
         };
     }
 
-    // TRANSITIONAL: operations that have no handler yet take the old path.
-    public Answer.Handler entry(Caller.Origin origin, Answer.Handler old) {
-        return (request, answer) -> {
-            List<String> words = request.arguments();
-            Operation<?> operation = words.isEmpty() ? null : Catalog.find(words.getFirst());
-            boolean converted =
-                    operation != null
-                            && (handlers.has(operation)
-                                    || (!operation.is(Trait.COORDINATES_NODES)
-                                            && words.stream()
-                                                    .anyMatch(each -> each.startsWith("nodes="))));
-            return (converted ? entry(origin) : old).answer(request, answer);
-        };
-    }
-
-    // TRANSITIONAL
-    public int auditOld(Request request, Answer answer, IntSupplier command)
-            throws IOException, CommandFailed {
-        List<String> words = request.arguments();
-        var operation =
-                new Operation.Subject(Operation.Group.CONTROL)
-                        .action(words.getFirst(), Role.ADMIN)
-                        .add();
-        var arguments = Arguments.parse(operation, words.subList(1, words.size()));
-        var caller = new Caller(answer.peer(), Role.ADMIN, Caller.Origin.LOCAL);
-        return audit.run(new Call(arguments, caller, "/", request.environment(), answer), command);
-    }
-
     /** Answers a request and returns its exit code. */
     public int dispatch(Caller connected, Request request, Answer answer) {
         Arguments<?> arguments;

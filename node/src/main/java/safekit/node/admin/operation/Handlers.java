@@ -12,6 +12,7 @@ import safekit.api.Done;
 import safekit.api.Operation;
 import safekit.api.Problem;
 import safekit.api.Result;
+import safekit.api.catalog.Catalog;
 import safekit.core.base.Check;
 
 /** The handler of each operation. All are registered before the first request arrives. */
@@ -67,8 +68,13 @@ public final class Handlers {
         forwardingGuards.getOrDefault(call.operation().name(), _ -> {}).run(call);
     }
 
-    public boolean has(Operation<?> operation) {
-        return entries.containsKey(operation.name());
+    /** Fails unless every operation of the catalog that safeadmin must run has a handler. */
+    public void requireComplete() {
+        for (Operation<?> each : Catalog.all()) {
+            if (!each.is(Operation.Trait.CLIENT_SIDE) && !entries.containsKey(each.name())) {
+                throw new Check.BrokenInvariant(each.name() + " has no handler");
+            }
+        }
     }
 
     /**

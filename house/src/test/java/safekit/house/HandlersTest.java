@@ -1,0 +1,39 @@
+package safekit.house;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.library.GeneralCodingRules;
+import org.junit.jupiter.api.Test;
+
+/** Handlers return results, and only the dispatcher and the transport write to a caller. */
+class HandlersTest {
+    private static final JavaClasses NODE =
+            new ClassFileImporter()
+                    .withImportOption(new ImportOption.DoNotIncludeTests())
+                    .importPackages("safekit.node");
+
+    @Test
+    void only_the_dispatcher_and_the_transport_write_to_a_connection() {
+        noClasses()
+                .that()
+                .resideInAPackage("safekit.node.admin.*..")
+                .and()
+                .resideOutsideOfPackages("safekit.node.admin.operation", "safekit.node.admin.link")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching("safekit\\.node\\.local\\.Answer|safekit\\.api\\.Printer")
+                .check(NODE);
+    }
+
+    @Test
+    void handlers_do_not_use_the_standard_streams() {
+        noClasses()
+                .that()
+                .resideInAPackage("safekit.node.admin.*..")
+                .should(GeneralCodingRules.ACCESS_STANDARD_STREAMS)
+                .check(NODE);
+    }
+}

@@ -1,0 +1,120 @@
+package safekit.node.admin;
+
+import safekit.node.admin.configure.Services;
+import safekit.node.admin.handler.cluster.ClusterHandlers;
+import safekit.node.admin.handler.cluster.InitHandlers;
+import safekit.node.admin.handler.cluster.TopologyHandlers;
+import safekit.node.admin.handler.control.AllNodesHandlers;
+import safekit.node.admin.handler.control.DrainHandlers;
+import safekit.node.admin.handler.control.LoopHandlers;
+import safekit.node.admin.handler.control.MaintenanceHandlers;
+import safekit.node.admin.handler.control.ResyncProgress;
+import safekit.node.admin.handler.control.StartHandlers;
+import safekit.node.admin.handler.control.StopHandlers;
+import safekit.node.admin.handler.control.SwitchHandlers;
+import safekit.node.admin.handler.control.Transitions;
+import safekit.node.admin.handler.control.WaitHandlers;
+import safekit.node.admin.handler.data.AddressHandlers;
+import safekit.node.admin.handler.data.FarmHandlers;
+import safekit.node.admin.handler.data.QuarantineHandlers;
+import safekit.node.admin.handler.monitoring.LogHandlers;
+import safekit.node.admin.handler.monitoring.ProcessHandlers;
+import safekit.node.admin.handler.monitoring.StateHandlers;
+import safekit.node.admin.handler.monitoring.StatusHandlers;
+import safekit.node.admin.handler.monitoring.UpgradeHandlers;
+import safekit.node.admin.handler.monitoring.VersionHandlers;
+import safekit.node.admin.handler.monitoring.WhatIfHandlers;
+import safekit.node.admin.handler.replication.ComparisonHandlers;
+import safekit.node.admin.handler.replication.ResyncHandlers;
+import safekit.node.admin.health.CurrentMembers;
+import safekit.node.admin.init.FirstModule;
+import safekit.node.admin.init.LocalChecks;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.link.LinkListener;
+import safekit.node.admin.link.NodeQuery;
+import safekit.node.admin.maintenance.MaintenanceKeeper;
+import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.supervision.BootStarts;
+import safekit.node.admin.supervision.Endings;
+import safekit.node.admin.supervision.ModuleStates;
+import safekit.node.admin.supervision.Stops;
+import safekit.node.admin.supervision.Supervisor;
+import safekit.node.admin.table.LocalModules;
+import safekit.node.admin.topology.LocalClusterChange;
+import safekit.node.admin.topology.Topology;
+import safekit.node.admin.warden.Records;
+import safekit.node.cluster.ClusterCommands;
+import safekit.node.cluster.ClusterMembers;
+import safekit.node.home.Home;
+import safekit.node.problem.ProblemBoard;
+
+/** Creates and registers the handlers that need no parts of their own. */
+record HandlerParts(
+        Services services,
+        Records records,
+        ClusterMembers members,
+        ModuleStates states,
+        LocalModules local,
+        BootStarts bootStarts,
+        NodeQuery query) {
+
+    void registerMonitoring(Handlers handlers, ProblemBoard problems) {
+        Home home = services.home();
+        Modules modules = services.modules();
+        Supervisor supervisor = services.supervisor();
+        problems.addSource("the command log", records::problems);
+        var current = new CurrentMembers(query::ask);
+        new StatusHandlers(home, modules, services.cluster(), services.nodes(), local, current)
+                .register(handlers);
+        new StateHandlers(modules, supervisor, states, records, members::refused)
+                .register(handlers);
+        new LogHandlers(modules, supervisor, records).register(handlers);
+        new WhatIfHandlers(modules, supervisor, states, records).register(handlers);
+        new VersionHandlers(modules).register(handlers);
+        new UpgradeHandlers(home, local, bootStarts::awaits).register(handlers);
+        new ProcessHandlers(home).register(handlers);
+    }
+
+    void registerControl(Handlers handlers, MaintenanceKeeper maintenance, ProblemBoard problems) {
+        Modules modules = services.modules();
+        Supervisor supervisor = services.supervisor();
+        Stops stops = services.stops();
+        var resyncs = new ResyncProgress(supervisor, query);
+        var transitions = new Transitions(supervisor, records, resyncs);
+        new AllNodesHandlers(handlers, services.cluster(), query, states, resyncs).register();
+        new StartHandlers(modules, supervisor, bootStarts, stops, transitions).register(handlers);
+        new StopHandlers(modules, supervisor, bootStarts, stops, transitions).register(handlers);
+        new WaitHandlers(modules, supervisor, bootStarts, states, new Endings(records), resyncs)
+                .register(handlers);
+        new LoopHandlers(modules, supervisor).register(handlers);
+        var switches = new SwitchHandlers(services.home(), modules, supervisor, records);
+        switches.register(handlers);
+        problems.addSource("the switches", switches::notices);
+        new MaintenanceHandlers(modules, states, maintenance, members).register(handlers);
+        new DrainHandlers(modules, states, maintenance, members, local).register(handlers);
+    }
+
+    void registerData(Handlers handlers, ProblemBoard problems) {
+        Modules modules = services.modules();
+        Supervisor supervisor = services.supervisor();
+        new ResyncHandlers(modules, supervisor, records).register(handlers);
+        new ComparisonHandlers(modules, supervisor.questions()).register(handlers);
+        new FarmHandlers(modules, supervisor).register(handlers);
+        new AddressHandlers(modules, supervisor).register(handlers);
+        var quarantines = new QuarantineHandlers(services.home(), modules, supervisor);
+        quarantines.register(handlers);
+        problems.addSource("the quarantines", quarantines::problems);
+    }
+
+    void registerCluster(
+            Handlers handlers, Topology topology, LinkListener listener, FirstModule creation) {
+        Home home = services.home();
+        Modules modules = services.modules();
+        ClusterCommands cluster = services.cluster();
+        var change = new LocalClusterChange(home, cluster, modules, services.supervisor());
+        new ClusterHandlers(home, cluster, change, services.supervisor(), services.nodes())
+                .register(handlers);
+        new TopologyHandlers(topology, cluster, listener).register(handlers);
+        new InitHandlers(creation, new LocalChecks(home, modules), modules).register(handlers);
+    }
+}
