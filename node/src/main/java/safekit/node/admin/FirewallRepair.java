@@ -2,8 +2,9 @@ package safekit.node.admin;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -45,7 +46,7 @@ final class FirewallRepair {
 
     private void check() {
         try {
-            String report = Files.isDirectory(home.var().resolve("firewall")) ? repair() : "";
+            String report = isNeeded(home.var().resolve("firewall")) ? repair() : "";
             if (!report.isEmpty() && !report.equals(previous)) {
                 LOG.log(System.Logger.Level.WARNING, "firewall: {0}", report);
             }
@@ -53,6 +54,17 @@ final class FirewallRepair {
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /**
+     * Whether any rule can be lost, which saves running the script otherwise. firewalld keeps its
+     * rules over a reload.
+     *
+     * @param noted the directory in which firewallcfg stores the open ports
+     */
+    static boolean isNeeded(Path noted) {
+        String[] files = noted.toFile().list();
+        return files != null && files.length > 0 && !List.of(files).contains(".firewalld");
     }
 
     /** Returns what was repaired or went wrong; empty when the rules were in place. */
