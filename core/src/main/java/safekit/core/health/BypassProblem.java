@@ -17,13 +17,24 @@ public record BypassProblem(String module, String directory, String secondary) {
     private static final String CONSEQUENCE =
             " What is written there exists on this node only, and is lost at a failover.";
 
-    /** A bind mount in the host's own namespace. */
+    /**
+     * A second mount in the host's own namespace. If it is above the path, it may be the file
+     * system from which the directory itself is bound, even the root file system.
+     */
     public ReportedProblem secondMount(String path, String mountPoint) {
+        String when = mountPoint.equals(path) ? "" : "If nothing else uses " + mountPoint;
+        Matter.Step remedy =
+                mountPoint.equals("/")
+                        ? new Matter.Step(
+                                "Move the data so that it has only one path. To see the mounts",
+                                "",
+                                "findmnt " + CheckResult.quote(directory))
+                        : new Matter.Step(when, "", "umount " + CheckResult.quote(mountPoint));
         return problem(
                 "%s is also mounted at %s on %s, which bypasses replication"
                         .formatted(directory, path, NODE),
                 "That mount does not lead through SafeKit's mount.",
-                new Matter.Step("", "", "umount " + CheckResult.quote(mountPoint)));
+                remedy);
     }
 
     /**
