@@ -3,7 +3,7 @@ package safekit.node.admin;
 import safekit.node.admin.event.EventBus;
 import safekit.node.admin.event.EventHandlers;
 import safekit.node.admin.event.HistoryHandlers;
-import safekit.node.admin.event.LocalModules;
+import safekit.node.admin.event.ModuleEvents;
 import safekit.node.admin.event.PeerNodes;
 import safekit.node.admin.event.TimelineHandlers;
 import safekit.node.admin.install.Modules;
@@ -16,11 +16,11 @@ import safekit.node.cluster.ClusterMembers;
 import safekit.node.home.Home;
 
 /** Connects the event bus with its sources and its operations. */
-record EventParts(EventBus bus, LocalModules modules, PeerNodes peers) implements AutoCloseable {
+record EventParts(EventBus bus, ModuleEvents modules, PeerNodes peers) implements AutoCloseable {
     /** Nothing is published for other nodes before {@link #start}. */
     static EventParts of(Home home, ClusterSight sight, ClusterMembers members) {
         var bus = new EventBus();
-        var modules = new LocalModules(home, bus, sight::askNow);
+        var modules = new ModuleEvents(home, bus, sight::askNow);
         sight.setListener(modules);
         PeerNodes.Connector connector = (cluster, node) -> NodeQuery.connect(home, cluster, node);
         return new EventParts(

@@ -1,5 +1,6 @@
 package safekit.node.store;
 
+import safekit.api.monitoring.LogMessage;
 import safekit.core.message.LogLine;
 
 /**
@@ -14,5 +15,17 @@ public record LogEntry(long id, long dateMicros, LogLine line, long cause) {
     /** The state that a line {@code Local state PRIM Ready} reports. */
     public String state() {
         return line.text().replaceFirst("^Local state ", "");
+    }
+
+    /** This entry as operations return it. */
+    public LogMessage message() {
+        return new LogMessage(
+                id,
+                Dates.instant(dateMicros).toString(),
+                line.level(),
+                line.origin(),
+                line.key(),
+                cause == 0 ? null : cause,
+                line.text());
     }
 }

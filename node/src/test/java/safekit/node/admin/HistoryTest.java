@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import safekit.api.event.LogPage;
 import safekit.api.event.ResourceHistory;
 import safekit.api.event.Timeline;
+import safekit.api.monitoring.LogMessage;
 import safekit.core.message.Message;
 import safekit.node.admin.operation.Json;
 import safekit.node.home.ModuleHome;
@@ -106,7 +107,7 @@ class HistoryTest {
 
     private String page(String... options) throws IOException {
         LogPage page = read(LogPage.class, "history log", options);
-        return page.lines().stream().map(LogPage.Line::id).toList() + " " + page.more();
+        return page.lines().stream().map(LogMessage::id).toList() + " " + page.more();
     }
 
     private <T extends Record> T read(Class<T> type, String operation, String... options)

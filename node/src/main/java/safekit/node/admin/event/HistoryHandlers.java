@@ -14,6 +14,7 @@ import safekit.api.Problem;
 import safekit.api.catalog.EventOperations;
 import safekit.api.event.LogPage;
 import safekit.api.event.ResourceHistory;
+import safekit.api.monitoring.LogMessage;
 import safekit.core.message.Level;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.operation.Call;
@@ -52,24 +53,13 @@ public final class HistoryHandlers {
         List<LogEntry> entries =
                 read(modules.required(call.module()).log(), f -> ModuleLog.select(f, selection));
         boolean more = entries.size() > limit;
-        List<LogPage.Line> lines =
+        List<LogMessage> lines =
                 entries.stream()
                         .skip(more && selection.after() != null ? 1 : 0)
                         .limit(limit)
-                        .map(HistoryHandlers::line)
+                        .map(LogEntry::message)
                         .toList();
         return new LogPage(lines, more);
-    }
-
-    private static LogPage.Line line(LogEntry entry) {
-        return new LogPage.Line(
-                entry.id(),
-                Dates.instant(entry.dateMicros()).toString(),
-                entry.line().level(),
-                entry.line().origin(),
-                entry.line().key(),
-                entry.cause() == 0 ? null : entry.cause(),
-                entry.line().text());
     }
 
     private static Set<Level> levels(String letters) throws CommandFailed {

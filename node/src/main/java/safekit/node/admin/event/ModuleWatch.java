@@ -27,7 +27,7 @@ final class ModuleWatch implements EventReceiver.Sink {
     private final String module;
     private final Path socket;
     private final boolean adopted;
-    private final LocalModules owner;
+    private final ModuleEvents owner;
     private final long startMicros = Dates.nowMicros();
     private final CompletableFuture<@Nullable Void> reported = new CompletableFuture<>();
     private final CompletableFuture<@Nullable Void> finished = new CompletableFuture<>();
@@ -46,7 +46,7 @@ final class ModuleWatch implements EventReceiver.Sink {
      * @param adopted whether an earlier safeadmin started the process, so that its past events are
      *     no news
      */
-    ModuleWatch(String module, Path socket, boolean adopted, LocalModules owner) {
+    ModuleWatch(String module, Path socket, boolean adopted, ModuleEvents owner) {
         this.module = module;
         this.socket = socket;
         this.adopted = adopted;
@@ -93,7 +93,7 @@ final class ModuleWatch implements EventReceiver.Sink {
     private void run() {
         try {
             follow();
-            owner.publish(state(LocalModules.STOPPED));
+            owner.publish(state(ModuleEvents.STOPPED));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {

@@ -4,7 +4,7 @@
  *
  * <ul>
  *   <li>{@link safekit.node.admin.event.EventBus}: what subscribers read
- *   <li>{@link safekit.node.admin.event.LocalModules}: feeds it from this node, with one {@code
+ *   <li>{@link safekit.node.admin.event.ModuleEvents}: feeds it from this node, with one {@code
  *       ModuleWatch} for each module process
  *   <li>{@link safekit.node.admin.event.PeerNodes}: feeds it from the other nodes, with one {@code
  *       PeerWatch} for each

@@ -94,7 +94,7 @@ class EventBusTest {
     void a_process_that_refuses_to_be_watched_is_followed_through_its_life_checks()
             throws Exception {
         Home home = home();
-        try (LocalModules modules = modules(home);
+        try (ModuleEvents modules = modules(home);
                 var _ = LocalServer.openForRoot(home.module("db").socket(), (_, _) -> 1)) {
             for (String state : List.of("WAIT Transient", "ALONE Ready")) {
                 modules.answered("db", state);
@@ -110,7 +110,7 @@ class EventBusTest {
         Home home = home();
         // Written through a link, as by another process: this one publishes its own writes at once.
         Path link = Files.createSymbolicLink(directory.resolve("db"), home.module("db").userVar());
-        try (LocalModules modules = modules(home)) {
+        try (ModuleEvents modules = modules(home)) {
             try (var log = new ModuleLog(link.resolve("log.db"))) {
                 log.write(Message.LOCAL_STATE.line("WAIT Transient"), 0);
                 assertThat(log.flush(60_000)).isTrue();
@@ -130,8 +130,8 @@ class EventBusTest {
     }
 
     /** The modules of a node on which a process of db has just been started. */
-    private LocalModules modules(Home home) throws InterruptedException {
-        var modules = new LocalModules(home, bus, _ -> {});
+    private ModuleEvents modules(Home home) throws InterruptedException {
+        var modules = new ModuleEvents(home, bus, _ -> {});
         modules.adoptionDone();
         modules.started("db");
         follow(events::add);

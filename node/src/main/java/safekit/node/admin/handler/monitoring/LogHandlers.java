@@ -15,7 +15,6 @@ import safekit.api.monitoring.Explanation;
 import safekit.api.monitoring.LogExcerpt;
 import safekit.api.monitoring.LogMessage;
 import safekit.core.message.CommandLogLine;
-import safekit.core.message.LogLine;
 import safekit.core.why.Chain;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.operation.Call;
@@ -52,7 +51,7 @@ public record LogHandlers(Modules modules, Supervisor supervisor, Records record
         if (entries.isEmpty()) {
             ModuleLog.requireReadable(module.log());
         }
-        return new LogExcerpt(entries.stream().map(LogHandlers::message).toList());
+        return new LogExcerpt(entries.stream().map(LogEntry::message).toList());
     }
 
     private void follow(Call call, Consumer<LogMessage> messages)
@@ -62,7 +61,7 @@ public record LogHandlers(Modules modules, Supervisor supervisor, Records record
         List<LogEntry> entries = lastEntries(module, call);
         while (!call.isAbandoned()) {
             for (LogEntry entry : entries) {
-                messages.accept(message(entry));
+                messages.accept(entry.message());
                 lastId = entry.id();
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
@@ -79,18 +78,6 @@ public record LogHandlers(Modules modules, Supervisor supervisor, Records record
                 module,
                 call.get(MonitoringOperations.COUNT),
                 call.has(MonitoringOperations.ALL_LEVELS));
-    }
-
-    private static LogMessage message(LogEntry entry) {
-        LogLine line = entry.line();
-        return new LogMessage(
-                entry.id(),
-                time(entry.dateMicros()),
-                line.level(),
-                line.origin(),
-                line.key(),
-                entry.cause() == 0 ? null : entry.cause(),
-                line.text());
     }
 
     private CommandHistory commandLog(Call call) throws IOException {

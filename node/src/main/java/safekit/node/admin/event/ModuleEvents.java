@@ -31,10 +31,10 @@ import safekit.node.store.StoreListeners;
  * Publishes the events of this node's modules: those that their processes push, and what safeadmin
  * itself writes to their logs and resources. Thread-safe.
  */
-public final class LocalModules implements ProcessListener, AutoCloseable {
+public final class ModuleEvents implements ProcessListener, AutoCloseable {
     static final String STOPPED = "STOP NotReady";
 
-    private static final System.Logger LOG = System.getLogger(LocalModules.class.getName());
+    private static final System.Logger LOG = System.getLogger(ModuleEvents.class.getName());
 
     /** How long the first subscribers wait for adopted processes to report their states. */
     private static final long ADOPTION_MILLIS = 3000;
@@ -61,7 +61,7 @@ public final class LocalModules implements ProcessListener, AutoCloseable {
     /**
      * @param conditionChanged gets the name of a module whose condition may have changed
      */
-    public LocalModules(Home home, EventBus bus, Consumer<String> conditionChanged) {
+    public ModuleEvents(Home home, EventBus bus, Consumer<String> conditionChanged) {
         this.home = home;
         this.modules = new Modules(home);
         this.bus = bus;
