@@ -19,9 +19,9 @@ import safekit.node.store.ExitCode;
 
 /**
  * A module process that only talks. It is ALONE Ready at once. The command {@code set} makes it
- * die, hang, answer nonsense, take long to stop, or say that it stops by itself and then hang. When
- * the file {@code dies} exists, it dies at once; {@code start-hangs} and {@code starts-slowly}
- * delay one start.
+ * die, hang, answer nonsense, take long to stop, stay in a transition, or say that it stops by
+ * itself and then hang. When the file {@code dies} exists, it dies at once; {@code start-hangs} and
+ * {@code starts-slowly} delay one start.
  */
 public final class FakeModule {
     private static final CountDownLatch HUNG = new CountDownLatch(1);
@@ -29,6 +29,7 @@ public final class FakeModule {
     private static volatile boolean mumbles;
     private static volatile boolean ends;
     private static volatile boolean lingers;
+    private static volatile boolean inTransition;
     private static volatile long incarnation;
 
     private FakeModule() {}
@@ -82,14 +83,19 @@ public final class FakeModule {
         }
         switch (words.getFirst()) {
             case "pulse" -> {
+                String state = inTransition ? "ALONE Transient" : "ALONE Ready";
                 answer.line(
                         mumbles
                                 ? "hm"
-                                : "ALONE ALONE Ready 7 consistent%s\nstate=ALONE Ready;copy=GOOD"
-                                        .formatted(ends ? " ends" : ""));
+                                : "ALONE %1$s 7 consistent%2$s\nstate=%1$s;copy=GOOD"
+                                        .formatted(state, ends ? " ends" : ""));
                 hangs |= ends;
             }
             case "order" -> {
+                if (inTransition && words.get(1).equals("start")) {
+                    answer.error("Error: the module is already started (ALONE Transient)");
+                    return 1;
+                }
                 boolean stops = words.get(1).contains("stop") || words.get(1).equals("shutdown");
                 if (stops && !lingers) {
                     Files.delete(module.socket());
@@ -105,7 +111,8 @@ public final class FakeModule {
                 ends |= words.get(2).equals("end");
                 hangs = words.get(2).equals("hang");
                 mumbles = words.get(2).equals("mumble");
-                lingers = words.get(2).equals("linger");
+                inTransition = words.get(2).equals("transition");
+                lingers = inTransition || words.get(2).equals("linger");
             }
             case "state" ->
                     answer.line(

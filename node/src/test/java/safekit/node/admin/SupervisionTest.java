@@ -472,6 +472,28 @@ class SupervisionTest {
     }
 
     @Test
+    void a_start_on_all_nodes_waits_for_a_transition_and_starts_a_module_that_is_stopping()
+            throws Exception {
+        start();
+        TestNode.ok(node.run("set", "module=mirror", "resource=a.b", "value=transition"));
+        assertThat(node.run("module start", "module=mirror", "seconds=1").err())
+                .contains("is still ALONE Transient after 1 s");
+
+        TestNode.ok(node.run("stop", "module=mirror"));
+        var waiting = new FutureTask<>(() -> node.run("module start", "module=mirror"));
+        Thread.ofPlatform().daemon().start(waiting);
+        TestNode.await(
+                "given up",
+                () -> {
+                    stop();
+                    return waiting.isDone();
+                });
+        assertThat(waiting.get().err()).contains("start given up");
+        node.run("set", "module=mirror", "resource=a.b", "value=die");
+        TestNode.await("stop", () -> node.isState("STOP NotReady"));
+    }
+
+    @Test
     void a_module_with_boot_auto_that_was_stopped_by_force_does_not_start_with_the_machine()
             throws IOException {
         Path file = node.home.module("mirror").userconfig();

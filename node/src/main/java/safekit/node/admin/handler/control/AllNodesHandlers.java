@@ -21,7 +21,9 @@ import safekit.api.Progress;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.MonitoringOperations;
 import safekit.api.control.ControlPlan;
+import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
+import safekit.core.base.Substate;
 import safekit.core.config.module.service.Mode;
 import safekit.core.local.LocalMessage.Request;
 import safekit.core.status.Condition;
@@ -47,6 +49,9 @@ public record AllNodesHandlers(
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(15);
     private static final long CANCEL_CHECK_MILLIS = 500;
 
+    /** How a running module of any version refuses {@code start}. */
+    private static final String ALREADY_STARTED = "the module is already started";
+
     public void register() {
         handlers.addAction(ControlOperations.MODULE_START, this::start);
         handlers.addAction(ControlOperations.MODULE_STOP, this::stop);
@@ -57,8 +62,9 @@ public record AllNodesHandlers(
         ControlPlan.Situation known = situation(call);
         var run = new Run(ControlPlan.start(known), call);
         for (String node : run.plan.nodes()) {
-            if (Objects.requireNonNull(known.conditions().get(node)).state().state()
-                    == ModuleState.STOP) {
+            DisplayState now = Objects.requireNonNull(known.conditions().get(node)).state();
+            // A module in a transition may be stopping. Then start waits for the end of that.
+            if (now.state() == ModuleState.STOP || now.substate() == Substate.Transient) {
                 run.on(node, ControlOperations.START.arguments(), "is starting");
             }
         }
@@ -141,6 +147,9 @@ public record AllNodesHandlers(
                         e instanceof CommandFailed refused
                                 ? refused.problem()
                                 : Problem.of(Problem.Code.FAILED, String.valueOf(e.getMessage()));
+                if (problem.message().startsWith(ALREADY_STARTED)) {
+                    return;
+                }
                 var failure =
                         new CommandFailed(
                                 new Problem(
