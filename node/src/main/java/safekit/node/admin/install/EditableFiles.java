@@ -34,7 +34,7 @@ import safekit.node.home.ModuleHome;
  */
 public record EditableFiles(ModuleHome module) {
     /** Also matches the draft that an interrupted {@code module genkey} can leave. */
-    private static final String KEY_FILES = "conf/\\.?modulekey\\..*";
+    static final String KEY_FILES = "conf/\\.?modulekey\\..*";
 
     public FileList list() throws IOException {
         var files = new ArrayList<FileInfo>();

@@ -231,7 +231,7 @@ final class ModuleArchive {
                 zip.putNextEntry(ArchiveEntries.of(each, directory));
             }
             for (Path file : files) {
-                if (!directory.relativize(file).toString().startsWith("conf/modulekey.")) {
+                if (!directory.relativize(file).toString().matches(EditableFiles.KEY_FILES)) {
                     zip.putNextEntry(ArchiveEntries.of(file, directory));
                     Files.copy(file, zip);
                 }

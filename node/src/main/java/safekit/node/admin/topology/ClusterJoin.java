@@ -128,7 +128,7 @@ final class ClusterJoin {
     private boolean awaitHeartbeat(String node) {
         long begun = System.nanoTime();
         while (members.others().stream().noneMatch(table -> table.confinfo().node().equals(node))) {
-            if (System.nanoTime() - begun > TO_HEAR.toNanos() || call.isCancelled()) {
+            if (System.nanoTime() - begun > TO_HEAR.toNanos()) {
                 return false;
             }
             LockSupport.parkNanos(POLL_NANOS);
