@@ -162,7 +162,7 @@ public final class ApplicationCheck {
         }
         Monitoring monitoring =
                 notStarted.contains(name) ? Monitoring.NOT_STARTED_YET : each.monitoring();
-        for (SystemdUnit unit : service.allUnits()) {
+        for (SystemdUnit unit : service.requiredUnits()) {
             if (unit.exists() && !unit.isActive()) {
                 String id = unit.id().isEmpty() ? name : unit.id();
                 String finding = "systemd reports %s as %s.".formatted(id, unit.state());

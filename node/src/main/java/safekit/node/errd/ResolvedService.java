@@ -16,8 +16,13 @@ import java.util.stream.Stream;
  * @param name as the administrator wrote it: with or without a suffix, an alias, or a pattern
  * @param units the unit with this name; for a pattern, all loaded units that match
  * @param workers the services that do the work if the unit is only a wrapper
+ * @param skipped the workers that are not meant to run, because a condition of theirs is not met
  */
-public record ResolvedService(String name, List<SystemdUnit> units, List<SystemdUnit> workers) {
+public record ResolvedService(
+        String name,
+        List<SystemdUnit> units,
+        List<SystemdUnit> workers,
+        List<SystemdUnit> skipped) {
     private static final String SUFFIX = ".service";
     private static final List<String> UNIT_DIRECTORIES =
             List.of(
@@ -29,6 +34,7 @@ public record ResolvedService(String name, List<SystemdUnit> units, List<Systemd
     public ResolvedService {
         units = List.copyOf(units);
         workers = List.copyOf(workers);
+        skipped = List.copyOf(skipped);
     }
 
     /** Asks systemd. Fails if systemctl is missing, fails or does not answer. */
@@ -40,12 +46,30 @@ public record ResolvedService(String name, List<SystemdUnit> units, List<Systemd
                 units = systemctl.show(owners);
             }
         }
-        List<String> workers =
+        List<String> names =
                 units.stream()
                         .filter(unit -> !unit.hasProcess())
                         .flatMap(unit -> unit.workers().stream())
                         .toList();
-        return new ResolvedService(name, units, systemctl.show(workers));
+        List<SystemdUnit> workers = systemctl.show(names);
+        var skipped = new ArrayList<SystemdUnit>();
+        for (SystemdUnit worker : workers) {
+            if (worker.wasSkipped() && hasOwnCondition(systemctl.root(), worker)) {
+                skipped.add(worker);
+            }
+        }
+        return new ResolvedService(name, units, workers, skipped);
+    }
+
+    /**
+     * Whether the unit file has a condition. Drop-ins do not count: {@code safekit maintenance run}
+     * blocks stopped units with one, and systemd keeps its result after it has been removed.
+     */
+    private static boolean hasOwnCondition(Path root, SystemdUnit unit) throws IOException {
+        Path file = root.resolve(unit.fragmentPath().replaceFirst("^/", ""));
+        return Files.isRegularFile(file)
+                && Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
+                        .anyMatch(line -> line.strip().startsWith("Condition"));
     }
 
     /**
@@ -86,6 +110,11 @@ public record ResolvedService(String name, List<SystemdUnit> units, List<Systemd
         return Stream.concat(units.stream(), workers.stream()).toList();
     }
 
+    /** The units that must run for the service to count as running. */
+    public List<SystemdUnit> requiredUnits() {
+        return allUnits().stream().filter(unit -> !skipped.contains(unit)).toList();
+    }
+
     /** The sockets, timers and paths that would start one of {@link #allUnits}. */
     public List<String> triggers() {
         var triggers = new ArrayList<String>();
@@ -93,15 +122,15 @@ public record ResolvedService(String name, List<SystemdUnit> units, List<Systemd
         return triggers.stream().distinct().toList();
     }
 
-    /** Whether all units have completed their start. */
+    /** Whether all required units have completed their start. */
     public boolean isActive() {
-        return !units.isEmpty() && allUnits().stream().allMatch(SystemdUnit::isActive);
+        return !units.isEmpty() && requiredUnits().stream().allMatch(SystemdUnit::isActive);
     }
 
-    /** Whether all units are active or starting, so that there is nothing to repair. */
+    /** Whether all required units are active or starting, so that there is nothing to repair. */
     public boolean isActiveOrStarting() {
         return !units.isEmpty()
-                && allUnits().stream().allMatch(unit -> unit.isActive() || unit.isStarting());
+                && requiredUnits().stream().allMatch(unit -> unit.isActive() || unit.isStarting());
     }
 
     /**

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 public record SystemdUnit(Map<String, String> properties) {
     static final String PROPERTIES =
             "Id,LoadState,ActiveState,SubState,UnitFileState,FragmentPath,MainPID,Job,"
-                    + "ConsistsOf,PropagatesStopTo,Wants,Requires,TriggeredBy,Before";
+                    + "ConsistsOf,PropagatesStopTo,Wants,Requires,TriggeredBy,Before,"
+                    + "ConditionResult,ConditionTimestampMonotonic";
 
     private static final Set<String> ACTIVE = Set.of("active", "reloading", "refreshing");
 
@@ -64,6 +65,16 @@ public record SystemdUnit(Map<String, String> properties) {
     public boolean isStarting() {
         return property("ActiveState").equals("activating")
                 && !property("SubState").startsWith("auto-restart");
+    }
+
+    /**
+     * Whether systemd skipped the last start because a condition was not met. ConditionResult is
+     * also "no" for a unit that was never started, but that unit has no timestamp.
+     */
+    boolean wasSkipped() {
+        return property("ActiveState").equals("inactive")
+                && property("ConditionResult").equals("no")
+                && property("ConditionTimestampMonotonic").matches("[1-9][0-9]*");
     }
 
     /** The state for people, such as {@code inactive (dead)}. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,5 +82,23 @@ class ResolvedServiceTest {
         systemd.fail("System has not been booted with systemd");
         assertThatThrownBy(() -> service("db"))
                 .hasMessage("systemctl says: System has not been booted with systemd");
+    }
+
+    @Test
+    void a_worker_that_its_own_condition_skipped_is_not_required() throws IOException {
+        String worker = "rpc-svcgssd.service";
+        Path file = systemd.systemctl().root().resolve("unit-file");
+        Files.writeString(file, "[Unit]\nConditionPathExists=/etc/krb5.keytab\n");
+        systemd.unit("nfs-server.service", ACTIVE, "Wants=" + worker, "ConsistsOf=" + worker);
+        String inactive = "ActiveState=inactive\nFragmentPath=/unit-file\nConditionResult=no";
+
+        systemd.unit(worker, inactive, "ConditionTimestampMonotonic=0");
+        assertThat(service("nfs-server").isActive()).as("never started").isFalse();
+        systemd.unit(worker, inactive, "ConditionTimestampMonotonic=8150321");
+        assertThat(service("nfs-server").isActive()).isTrue();
+        assertThat(service("nfs-server").isActiveOrStarting()).isTrue();
+        assertThat(service(worker).isActive()).as("named in SERVICES").isFalse();
+        Files.writeString(file, "[Unit]\n");
+        assertThat(service("nfs-server").isActive()).as("blocked by a drop-in").isFalse();
     }
 }

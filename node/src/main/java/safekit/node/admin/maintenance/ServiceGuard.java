@@ -45,7 +45,7 @@ final class ServiceGuard {
     /** The units that the module's start scripts start and that do not run. */
     static List<String> stopped(ModuleConfig config) throws IOException {
         return resolve(ModuleServices.managed(config.user())).stream()
-                .flatMap(service -> service.allUnits().stream())
+                .flatMap(service -> service.requiredUnits().stream())
                 .filter(unit -> !unit.isActive() && !unit.isStarting())
                 .map(SystemdUnit::id)
                 .toList();

@@ -39,9 +39,12 @@ class ServiceScriptsTest {
                     *Wants*) printf 'Requires=system.slice\\nWants=%s\\n' "$database" ;;
                     *) printf 'ConsistsOf=%s\\nPropagatesStopTo=\\n' "$database" ;;
                     esac
+                elif [ "$2" = --property=ConditionResult ]; then
+                    if [ -e skipped ]; then echo no; else echo yes; fi
                 fi ;;
             start)
                 touch "$unit"
+                if [ "$unit" = "$database" ] && [ -e exits ]; then rm "$unit"; fi
                 if [ "$unit" = "$database" ] && [ -e broken ]; then rm "$unit"; exit 1; fi ;;
             is-active) [ -e "$unit" ] ;;
             stop)
@@ -105,5 +108,13 @@ class ServiceScriptsTest {
                         safekit printe postgresql@15-main.service did not start
                         safekit stop -i start_prim
                         """);
+    }
+
+    @Test
+    void a_worker_may_be_inactive_only_if_a_condition_skipped_it() throws Exception {
+        Files.createFile(directory.resolve("exits"));
+        assertThat(run("start_prim")).isEqualTo(1);
+        Files.createFile(directory.resolve("skipped"));
+        assertThat(run("start_prim")).isZero();
     }
 }
