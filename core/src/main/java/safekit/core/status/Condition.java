@@ -13,8 +13,8 @@ import safekit.core.generation.Tuple;
  * What a node tells about one of its modules at this moment.
  *
  * @param copy how good the data in its replicated directories is
- * @param percent how much of the data is copied to this node; -1 when nothing is copied or nobody
- *     knows
+ * @param percent the progress of a resync, or -1. The primary measures and sends it; a {@link
+ *     StatusReport} has it in the condition of the secondary
  * @param rule the failover rule that holds the module in WAIT; for a stopped module, a label for
  *     the cause of the stop; or an empty text
  * @param end how a stopped module came to its end
@@ -84,6 +84,10 @@ public record Condition(
     /** The condition of a module that runs. */
     public static Condition running(DisplayState state, Copy copy, int percent, String rule) {
         return new Condition(state, copy, percent, rule, End.RUNS, "");
+    }
+
+    Condition withPercent(int progress) {
+        return new Condition(state, copy, progress, rule, end, why);
     }
 
     /** The condition of a module without a process. */

@@ -67,12 +67,13 @@ public final class Judgement {
      * @param others what else is known to be wrong, such as configurations that differ
      */
     public static StatusReport of(String self, List<Member> members, Collection<Matter> others) {
-        var judgement = new Judgement(self, members);
+        var judgement = new Judgement(self, ResyncPercent.atSecondaries(members));
         judgement.nodes();
         judgement.reportedProblems();
         judgement.modules();
         judgement.matters.addAll(others);
-        return new StatusReport(self, members, judgement.lines, worstFirst(judgement.matters));
+        return new StatusReport(
+                self, judgement.members, judgement.lines, worstFirst(judgement.matters));
     }
 
     /**

@@ -92,9 +92,15 @@ class JudgementTest {
                 Condition.running(
                         new DisplayState(ModuleState.SECOND, Substate.Transient),
                         Copy.MIXED,
-                        42,
+                        -1,
                         "");
-        StatusReport report = mirror(ALONE, copying);
+        StatusReport report = mirror(ALONE.withPercent(42), copying);
+        assertThat(report.members())
+                .extracting(member -> member.modules().getFirst().condition())
+                .containsExactly(ALONE, copying.withPercent(42));
+        assertThat(only(mirror(ALONE.withPercent(100), copying.withPercent(100))).what())
+                .as("left over from an earlier resync")
+                .isEqualTo("node2 is brought up to date");
         assertThat(report.modules().getFirst().data()).isEqualTo("being copied to node2, 42 %");
         assertThat(only(report).what()).isEqualTo("node2 is brought up to date: 42 %");
         assertThat(report.exitCode()).isEqualTo(1);

@@ -186,7 +186,8 @@ final class MirrorProcess implements ModuleProcess {
         MirrorState state = edge.state();
         ResourceBoard board = parts.board();
         String percent = board.value("rfs.rei_progress");
-        boolean copies = percent.matches("[0-9]{1,3}%") && !state.shown().isReady();
+        // 100% is left over from the previous resync.
+        boolean copies = percent.matches("[0-9]{1,2}%") && state.shown().state().serves();
         return Condition.running(
                 state.shown(),
                 state.tuple().directories() == 0
