@@ -127,6 +127,8 @@ public sealed interface Fact {
         FAILED,
         TIMEOUT,
         OLD_VERSION,
+        /** The cluster has no key, so its nodes accept no requests from each other. */
+        NO_KEY,
         NOT_CONFIGURED
     }
 }

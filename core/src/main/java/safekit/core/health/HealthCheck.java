@@ -113,7 +113,7 @@ public final class HealthCheck {
                             node + " runs a version of SafeKit without the health check",
                             "It was not compared. Install this version there, then:",
                             step("", "safekit upgrade plan"));
-            case FAILED, TIMEOUT ->
+            case FAILED, TIMEOUT, NO_KEY ->
                     Check.NODES.warn(
                             node,
                             "%s was not compared: %s".formatted(node, failure.detail()),

@@ -9,6 +9,7 @@ import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.status.Matter;
 import safekit.core.status.ReportedProblem;
+import safekit.core.status.ReportedProblem.Impact;
 
 /**
  * Decides when the background health check of one module is due, and which problems {@code safekit
@@ -24,13 +25,15 @@ public final class HealthWatch {
     private Duration lastCheck = Duration.ZERO;
     private List<CheckResult> errors = List.of();
     private String failure = "";
+    private String failedRequest = "";
+    private @Nullable String ownNode;
     private String directories = "";
     private boolean complete = true;
 
     /** Whether the application runs and another node of the module is reachable. */
     private boolean inService;
 
-    /** Whether the owners were compared since the application first ran on these directories. */
+    /** Whether the nodes were compared since the application first ran on these directories. */
     private boolean verified;
 
     /**
@@ -64,6 +67,11 @@ public final class HealthWatch {
         return due;
     }
 
+    /** Sets the name of this node, which can change while the module runs. */
+    public void setOwnNode(String name) {
+        ownNode = name;
+    }
+
     /** Sets what the module replicates, as any text; empty if nothing. */
     public void setDirectories(String replicated) {
         verified &= directories.equals(replicated);
@@ -73,6 +81,7 @@ public final class HealthWatch {
     public void finished(ModuleHealth health, Duration now) {
         lastCheck = now;
         failure = "";
+        failedRequest = health.failedRequest().orElse("");
         errors = health.openErrors(errors);
         verified |= inService && !health.isInconclusive();
         complete =
@@ -86,23 +95,27 @@ public final class HealthWatch {
     }
 
     public List<ReportedProblem> problems() {
-        var matters = new ArrayList<Matter>();
-        errors.forEach(error -> matters.add(error.toMatter(module)));
+        var problems = new ArrayList<ReportedProblem>();
+        for (CheckResult error : errors) {
+            // Every node reports all errors, but an error disqualifies only the node that has it.
+            Impact impact = error.node().equals(ownNode) ? Impact.CANNOT_TAKE_OVER : Impact.NONE;
+            problems.add(new ReportedProblem(error.toMatter(module), impact));
+        }
         if (!failure.isEmpty()) {
-            matters.add(incomplete("The health check fails on " + ReportedProblem.NODE, failure));
+            problems.add(incomplete("The health check fails on " + ReportedProblem.NODE, failure));
         } else if (inService && !verified && !directories.isEmpty() && errors.isEmpty()) {
-            matters.add(
+            String cause = "It is not known yet whether the standby could take over. ";
+            problems.add(
                     incomplete(
                             "The first health check has not finished",
-                            "It is not known yet whether the standby could take over."));
+                            (cause + failedRequest).strip()));
         }
-        return matters.stream()
-                .map(matter -> new ReportedProblem(matter, ReportedProblem.Impact.NONE))
-                .toList();
+        return problems;
     }
 
-    private Matter incomplete(String what, String cause) {
+    private ReportedProblem incomplete(String what, String cause) {
         var step = new Matter.Step("", "", "safekit healthcheck -m " + module);
-        return new Matter(Matter.Level.ATTENTION, module, what, cause, List.of(step));
+        var matter = new Matter(Matter.Level.ATTENTION, module, what, cause, List.of(step));
+        return new ReportedProblem(matter, Impact.NONE);
     }
 }

@@ -2,6 +2,7 @@ package safekit.core.health;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import safekit.core.health.CheckResult.Check;
 
@@ -9,6 +10,9 @@ import safekit.core.health.CheckResult.Check;
 public record ModuleHealth(String module, List<NodeFacts> nodes, List<CheckResult> results) {
     /** Status already reports unreachable nodes and module states, from more recent data. */
     private static final Set<Check> KNOWN_TO_STATUS = Set.of(Check.NODES, Check.REPLICATION);
+
+    private static final Set<Fact.Topic> NEEDED_FOR_COMPARISON =
+            Set.of(Fact.Topic.OWNERS, Fact.Topic.ACCOUNTS, Fact.Topic.SERVICES);
 
     public ModuleHealth {
         nodes = List.copyOf(nodes);
@@ -59,8 +63,23 @@ public record ModuleHealth(String module, List<NodeFacts> nodes, List<CheckResul
                 .allMatch(node -> topics.stream().allMatch(node::has));
     }
 
-    /** Whether something temporary prevented the comparison of the owners. */
+    /** Why a node that is alive could not be asked for its facts. */
+    Optional<String> failedRequest() {
+        return nodes.stream()
+                .flatMap(node -> node.all(Fact.NoAnswer.class).stream())
+                .filter(none -> none.cause() == Fact.Cause.FAILED)
+                .map(none -> "A request failed: " + none.detail())
+                .findFirst();
+    }
+
+    /**
+     * Whether a fault prevented the comparison of the owners and services. An older version or a
+     * cluster without a key is no fault, although it allows no comparison.
+     */
     boolean isInconclusive() {
+        if (failedRequest().isPresent()) {
+            return true;
+        }
         for (NodeFacts node : nodes) {
             for (Fact.NoAnswer none : node.all(Fact.NoAnswer.class)) {
                 if (none.cause() == Fact.Cause.TIMEOUT || none.cause() == Fact.Cause.OFFLINE) {
@@ -68,9 +87,7 @@ public record ModuleHealth(String module, List<NodeFacts> nodes, List<CheckResul
                 }
             }
             for (Fact.Gap gap : node.all(Fact.Gap.class)) {
-                boolean needed =
-                        gap.topic() == Fact.Topic.OWNERS || gap.topic() == Fact.Topic.ACCOUNTS;
-                if (needed && gap.timedOut()) {
+                if (NEEDED_FOR_COMPARISON.contains(gap.topic()) && gap.timedOut()) {
                     return true;
                 }
             }

@@ -6,6 +6,7 @@ import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.config.module.service.Mode;
 import safekit.core.status.Condition;
+import safekit.core.status.ReportedProblem;
 
 /**
  * What {@code safekit node drain} does with each module of a node. If there is any refusal, it does
@@ -39,6 +40,16 @@ public record DrainPlan(
                         new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         modules.forEach(plan::add);
         return plan;
+    }
+
+    /** The {@link Peer#obstacle} that follows from the problems that a node reports. */
+    public static String obstacle(String node, String module, List<ReportedProblem> problems) {
+        return problems.stream()
+                .filter(each -> each.matter().module().equals(module))
+                .filter(each -> each.impact() != ReportedProblem.Impact.NONE)
+                .map(each -> "reports a problem: " + each.reportedBy(node).what())
+                .findFirst()
+                .orElse("");
     }
 
     private void add(Module module) {

@@ -21,7 +21,7 @@ public record ReportedProblem(Matter matter, Impact impact) {
     private static final int STEP_FIELDS = 3;
     private static final int SUMMARY_LENGTH = 200;
 
-    /** What the problem changes in the module's line of the status table. */
+    /** What the problem means for the module, and changes in its line of the status table. */
     public enum Impact {
         NONE,
         /** The application does not run on the reporting node, whatever the module's state is. */
@@ -29,7 +29,14 @@ public record ReportedProblem(Matter matter, Impact impact) {
         /** The data is not being written on both nodes, whatever the module's state is. */
         NOT_REPLICATED,
         /** The reporting node's data volume is missing, whatever it has stored about its data. */
-        DATA_MISSING
+        DATA_MISSING,
+        /** The health check has found that a failover to the reporting node would fail. */
+        CANNOT_TAKE_OVER;
+
+        /** Whether the application or its data is affected already, without a failover. */
+        public boolean isImmediate() {
+            return this != NONE && this != CANNOT_TAKE_OVER;
+        }
     }
 
     /** The matter with the name of the reporting node filled in. */

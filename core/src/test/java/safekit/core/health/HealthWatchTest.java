@@ -7,6 +7,7 @@ import static safekit.core.health.Examples.SECOND;
 import static safekit.core.health.Examples.STOP;
 import static safekit.core.health.Examples.compare;
 import static safekit.core.health.Examples.pairWithUids;
+import static safekit.core.health.Examples.primary;
 import static safekit.core.health.Examples.secondary;
 import static safekit.core.health.Examples.silent;
 
@@ -14,6 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import safekit.core.base.DisplayState;
+import safekit.core.maintenance.DrainPlan;
 
 class HealthWatchTest {
     private static final String PENDING = "The first health check has not finished";
@@ -78,5 +80,42 @@ class HealthWatchTest {
                 .containsExactly("The user postgres has uid 102 on node1 and uid 101 on node2");
         watch.finished(pairWithUids(102, 102), ofSeconds(2));
         assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void a_failed_request_or_a_late_services_check_delays_only_the_first_verdict() {
+        ModuleHealth failed = compare(silent("node1", Fact.Cause.FAILED), secondary());
+        ModuleHealth late =
+                compare(primary(), secondary(new Fact.Gap(Fact.Topic.SERVICES, "late", true)));
+        assertThat(isDue(0, SECOND, PRIM)).isTrue();
+        watch.finished(failed, ofSeconds(0));
+        assertThat(problems()).containsExactly(PENDING);
+        assertThat(watch.problems().getFirst().matter().cause()).endsWith("failed: detail");
+        watch.finished(late, ofSeconds(1));
+        assertThat(problems()).containsExactly(PENDING);
+
+        for (ModuleHealth health : List.of(pairWithUids(102, 102), failed, late)) {
+            watch.finished(health, ofSeconds(2));
+            assertThat(problems()).isEmpty();
+        }
+    }
+
+    @Test
+    void a_cluster_without_a_key_can_be_well() {
+        assertThat(isDue(0, SECOND, PRIM)).isTrue();
+        watch.finished(compare(silent("node1", Fact.Cause.NO_KEY), secondary()), ofSeconds(0));
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void an_error_prevents_a_drain_only_towards_the_node_that_has_it() {
+        watch.finished(pairWithUids(102, 101), ofSeconds(0));
+        watch.setOwnNode("node2");
+        assertThat(DrainPlan.obstacle("node2", "db", watch.problems()))
+                .endsWith("The user postgres has uid 102 on node1 and uid 101 on node2");
+        assertThat(DrainPlan.obstacle("node2", "other", watch.problems())).isEmpty();
+        assertThat(watch.problems()).noneMatch(each -> each.impact().isImmediate());
+        watch.setOwnNode("node1");
+        assertThat(DrainPlan.obstacle("node1", "db", watch.problems())).isEmpty();
     }
 }

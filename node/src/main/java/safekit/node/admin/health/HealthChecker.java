@@ -24,6 +24,7 @@ import safekit.core.health.ModuleHealth;
 import safekit.core.health.NodeFacts;
 import safekit.core.local.LocalMessage.Request;
 import safekit.node.admin.install.Modules;
+import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterMembers;
 import safekit.node.home.Home;
@@ -167,9 +168,7 @@ public final class HealthChecker {
             // The connection is closed later than the round ends, so a timeout is seen as one.
             output = query.ask(node, request, timeout.plusSeconds(1));
         } catch (CommandFailed failed) {
-            boolean old = failed.sentence().contains("is not available in this version");
-            return noAnswer(
-                    node, old ? Fact.Cause.OLD_VERSION : Fact.Cause.FAILED, failed.sentence());
+            return noAnswer(node, cause(node, failed), failed.sentence());
         }
         long half = Math.abs(System.currentTimeMillis() - sent) / 2;
         return HealthFacts.parse(output).stream()
@@ -179,6 +178,16 @@ public final class HealthChecker {
                                         ? new Fact.Clock(clock.millis() - sent - half, half)
                                         : fact)
                 .toList();
+    }
+
+    private Fact.Cause cause(String node, CommandFailed failed) {
+        if (failed.sentence().contains("is not available in this version")) {
+            return Fact.Cause.OLD_VERSION;
+        }
+        Cluster applied = cluster.current();
+        boolean noKey =
+                applied != null && applied.key().bytes() == null && !applied.ownNode().equals(node);
+        return noKey ? Fact.Cause.NO_KEY : Fact.Cause.FAILED;
     }
 
     private List<Fact> noAnswer(String node, Fact.Cause cause, String detail) {

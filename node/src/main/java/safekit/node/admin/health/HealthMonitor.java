@@ -69,6 +69,9 @@ public final class HealthMonitor {
         for (Map.Entry<String, Condition> module : own.entrySet()) {
             String name = module.getKey();
             HealthWatch watch = watches.computeIfAbsent(name, HealthWatch::new);
+            if (applied != null) {
+                watch.setOwnNode(applied.ownNode());
+            }
             if (watch.observe(observation(name, module.getValue(), applied), now())) {
                 due.add(name);
             }

@@ -44,7 +44,7 @@ public final class ModuleProbe {
     List<ReportedProblem> seriousProblems(String module) {
         return conditions.problems(sight.conditions()).stream()
                 .filter(each -> each.matter().module().equals(module))
-                .filter(each -> each.impact() != ReportedProblem.Impact.NONE)
+                .filter(each -> each.impact().isImmediate())
                 .toList();
     }
 

@@ -19,7 +19,6 @@ import safekit.core.maintenance.Announcement;
 import safekit.core.maintenance.DrainPlan;
 import safekit.core.status.Condition;
 import safekit.core.status.Member;
-import safekit.core.status.ReportedProblem;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.maintenance.MaintenanceKeeper;
 import safekit.node.admin.operation.Call;
@@ -134,11 +133,7 @@ public record DrainHandlers(
         if (announced.isUnavailable()) {
             return announced.drained() ? "is drained" : "is busy with a maintenance command";
         }
-        boolean impaired =
-                table.problems().stream()
-                        .filter(each -> each.matter().module().equals(module))
-                        .anyMatch(each -> each.impact() != ReportedProblem.Impact.NONE);
-        return impaired ? "reports a problem" : "";
+        return DrainPlan.obstacle(table.confinfo().node(), module, table.problems());
     }
 
     /** Waits until another node runs the application, and returns its name. */
