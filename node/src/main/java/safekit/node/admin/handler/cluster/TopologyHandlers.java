@@ -50,7 +50,7 @@ public record TopologyHandlers(Topology topology, ClusterCommands clusters, Link
 
     private static void refuseOwnKeys(Call call, String... instead) throws CommandFailed {
         throw new CommandFailed(Code.INVALID_ARGUMENT, call.operation().name() + " is for one node")
-                .because("with -H each node would get a key of its own")
+                .because("with -H each would get a key of its own")
                 .advise(instead.length == 1 ? "use: %s" : "use: %s, then %s", instead);
     }
 
