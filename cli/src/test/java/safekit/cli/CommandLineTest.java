@@ -109,7 +109,8 @@ class CommandLineTest {
                 .isEqualTo(
                         "Error: there is no command 'module lst'; did you mean 'module list'?\n");
         assertThat(safekit("module").err())
-                .startsWith("Error: 'module' needs a word more: 'module install', ");
+                .startsWith("Error: 'module' needs a word more: 'module start', ")
+                .contains("'module install', ");
         assertThat(safekit("xyzzy").err())
                 .isEqualTo("Error: there is no command 'xyzzy'; safekit help lists all\n");
         assertThat(safekit("log", "-m", "a", "-s", "x").err())
