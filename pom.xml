@@ -16,6 +16,7 @@
     <module>replication</module>
     <module>node</module>
     <module>cli</module>
+    <module>web</module>
     <module>lab</module>
     <module>bench</module>
     <module>house</module>

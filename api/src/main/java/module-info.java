@@ -20,4 +20,5 @@ module safekit.api {
     exports safekit.api.monitoring;
     exports safekit.api.replication;
     exports safekit.api.event;
+    exports safekit.api.web;
 }

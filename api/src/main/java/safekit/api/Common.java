@@ -51,6 +51,9 @@ public final class Common {
     public static final Parameter<String> CALLER_ROLE =
             Parameter.choice("callerrole", "MONITOR", "CONTROL", "ADMIN").withDefault("ADMIN");
 
+    /** Fails an action unless the module is in this state, such as PRIM or PRIM Ready. */
+    public static final Parameter<String> EXPECTED_STATE = Parameter.text("expectstate");
+
     /** An action that declares this flag only checks when it is set: no job, and no audit. */
     public static final Parameter<Boolean> DRY_RUN =
             Parameter.flag("check").described("check only, and change nothing");
@@ -68,6 +71,7 @@ public final class Common {
                     COLOR,
                     DETACH,
                     ROLLBACK,
+                    EXPECTED_STATE,
                     CALLER_ROLE);
 
     private Common() {}

@@ -33,6 +33,8 @@ public record Parameter<T>(
         ANY_TEXT,
         /** A string; the command line strips surrounding blanks. */
         NAME,
+        /** A password or key, which is never logged or shown. */
+        SECRET,
         /** A path on the node, relative to the caller's directory. Web callers cannot use it. */
         PATH,
         /** One of the {@code choices}, in any case. */
@@ -78,6 +80,10 @@ public record Parameter<T>(
 
     public static Parameter<String> name(String key) {
         return of(key, Type.NAME, List.of());
+    }
+
+    public static Parameter<String> secret(String key) {
+        return of(key, Type.SECRET, List.of());
     }
 
     public static Parameter<String> path(String key) {
@@ -219,7 +225,7 @@ public record Parameter<T>(
     T decode(String value) throws CommandFailed {
         return (T)
                 switch (type) {
-                    case TEXT, ANY_TEXT, NAME, PATH -> value;
+                    case TEXT, ANY_TEXT, NAME, SECRET, PATH -> value;
                     case CHOICE -> chosen(value);
                     case NUMBER -> Integer.valueOf(digits(value, 9));
                     case LONG -> Long.valueOf(digits(value, 18));

@@ -24,6 +24,14 @@ public record Problem(
         INVALID_CONFIGURATION,
         /** The module, node, file or other object does not exist. */
         NOT_FOUND,
+        /** The request has no valid password, session or API key. */
+        UNAUTHENTICATED,
+        /** The caller has sent too many requests or wrong passwords, and must wait. */
+        THROTTLED,
+        /** The operation can lose data, and the caller has not accepted that. */
+        NOT_ACCEPTED,
+        /** The idempotency key was already used for a different request. */
+        KEY_REUSED,
         /** The caller is not allowed to do this. */
         FORBIDDEN,
         /** The current state of the module or the cluster does not allow it. */

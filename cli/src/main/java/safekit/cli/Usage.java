@@ -162,7 +162,7 @@ final class Usage {
                 }
                 yield choice;
             }
-            case TEXT, ANY_TEXT, PATH, LIST, BYTES -> value;
+            case TEXT, ANY_TEXT, SECRET, PATH, LIST, BYTES -> value;
         };
     }
 

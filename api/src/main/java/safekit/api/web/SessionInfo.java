@@ -1,0 +1,20 @@
+package safekit.api.web;
+
+import org.jspecify.annotations.Nullable;
+import safekit.api.Printer;
+import safekit.api.Result;
+import safekit.api.Role;
+
+/**
+ * Who a network client is.
+ *
+ * @param expires when the session ends if it stays idle, in ISO 8601; null without a session
+ * @param token the value of the session cookie; only in the answer to a login
+ */
+public record SessionInfo(String user, Role role, @Nullable String expires, @Nullable String token)
+        implements Result {
+    @Override
+    public void print(Printer out) {
+        out.line("%s has the role %s".formatted(user, role.title()));
+    }
+}
