@@ -36,6 +36,7 @@ module safekit.core {
     exports safekit.core.local;
     exports safekit.core.maintenance;
     exports safekit.core.message;
+    exports safekit.core.metrics;
     exports safekit.core.mirror;
     exports safekit.core.quarantine;
     exports safekit.core.replication;

@@ -4,6 +4,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 module safekit.web {
     requires static org.jspecify;
+    requires io.prometheus.metrics.model;
+    requires io.prometheus.writer.text;
     requires safekit.api;
     requires safekit.core;
+    requires tools.jackson.jr.ob;
 }
