@@ -103,6 +103,7 @@ final class Daemon implements AutoCloseable {
     private final MaintenanceKeeper maintenance;
     private final HealthParts health;
     private final EventParts events;
+    private final WebParts web;
     private final BootMark bootMark;
     private final BootStarts bootStarts;
     private final VolumeWatch volumes;
@@ -209,6 +210,7 @@ final class Daemon implements AutoCloseable {
         var probe =
                 new ModuleProbe(supervisor.questions(), conditions, supervisor.settings().sight());
         this.health = new HealthParts(home, cluster, members, probe, handlers, here);
+        this.web = new WebParts(services, members, handlers, here);
         register(services, parts.records());
     }
 
@@ -252,6 +254,7 @@ final class Daemon implements AutoCloseable {
         problems.addSource("the data volumes", volumes);
         topology.recover();
         health.start(problems);
+        web.start(problems);
         return LocalServer.open(home.controlSocket(), dispatcher.entry(Caller.Origin.LOCAL));
     }
 
@@ -423,6 +426,7 @@ final class Daemon implements AutoCloseable {
     @Override
     public void close() {
         later.shutdownNow();
+        web.close();
         supervisor.close();
         maintenance.close();
         problems.close();
