@@ -44,9 +44,17 @@ public record NodeReport(
             return condition.state().isReady();
         }
 
-        /** How much of the data has come to this node; -1 when none is copied here. */
-        int copied() {
-            return is(ModuleState.SECOND) && isMoving() ? condition.percent() : -1;
+        /** The percentage of a resync to this node, which the primary measures; -1 without one. */
+        int copied(List<NodeReport> nodes) {
+            if (!is(ModuleState.SECOND) || !isMoving()) {
+                return -1;
+            }
+            return nodes.stream()
+                    .flatMap(node -> node.modules().stream())
+                    .filter(each -> each.name().equals(name))
+                    .mapToInt(each -> each.condition().percent())
+                    .max()
+                    .orElse(-1);
         }
 
         /** Whether the module will soon have another state by itself. */

@@ -32,8 +32,8 @@ public sealed interface Step {
             return patience;
         }
 
-        private static Progress moving(NodeReport.Module... modules) {
-            return Stream.of(modules).anyMatch(each -> each.copied() >= 0) ? COPIES : MOVES;
+        private static Progress moving(List<NodeReport> now, NodeReport.Module... modules) {
+            return Stream.of(modules).anyMatch(each -> each.copied(now) >= 0) ? COPIES : MOVES;
         }
     }
 
@@ -60,7 +60,7 @@ public sealed interface Step {
             }
             boolean done = next.is(ModuleState.PRIM) && old.is(ModuleState.SECOND);
             return old.isMoving() || next.isMoving()
-                    ? Progress.moving(old, next)
+                    ? Progress.moving(now, old, next)
                     : done ? Progress.DONE : Progress.STANDS;
         }
     }
@@ -99,7 +99,7 @@ public sealed interface Step {
             for (NodeReport.Module each : modules) {
                 NodeReport.Module again = find(now, node, each.name());
                 if (again != null && again.isMoving()) {
-                    return Progress.moving(again);
+                    return Progress.moving(now, again);
                 }
                 all &= again != null && (again.isReady() || !each.isReady());
             }
@@ -120,7 +120,7 @@ public sealed interface Step {
                     now.stream().flatMap(each -> each.modules().stream()).toList();
             return Upgrade.moving(now).isEmpty()
                     ? Progress.DONE
-                    : Progress.moving(all.toArray(NodeReport.Module[]::new));
+                    : Progress.moving(now, all.toArray(NodeReport.Module[]::new));
         }
     }
 

@@ -82,7 +82,7 @@ public final class Upgrade {
         var found = new ArrayList<String>();
         for (NodeReport node : nodes) {
             for (NodeReport.Module each : node.modules()) {
-                int percent = each.copied();
+                int percent = each.copied(nodes);
                 if (each.isMoving()) {
                     String how = each.starts() ? "starts" : "is " + each.condition().state();
                     found.add(

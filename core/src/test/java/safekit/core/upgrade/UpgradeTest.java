@@ -258,6 +258,22 @@ class UpgradeTest {
     }
 
     @Test
+    void a_resync_that_the_primary_measures_may_take_long() {
+        var alone = new DisplayState(ModuleState.ALONE, Substate.Ready);
+        var sending = Condition.running(alone, Condition.Copy.GOOD, 40, "");
+        var primary = new NodeReport.Module("db", Mode.MIRROR, sending, false);
+        var now =
+                List.of(
+                        new NodeReport("node1", "", OLD, NEW, List.of(primary)),
+                        node("node2 new db=second"));
+        var restart = new Step.Restart("node2", List.of(module("db", "SECOND")), List.of());
+
+        assertThat(restart.progress(now)).isEqualTo(Step.Progress.COPIES);
+        assertThat(Upgrade.moving(now))
+                .anyMatch(each -> each.endsWith("on node2, 40 % are copied"));
+    }
+
+    @Test
     void a_restart_is_done_when_the_modules_are_back() {
         var restart =
                 new Step.Restart(
