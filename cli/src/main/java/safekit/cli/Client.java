@@ -126,13 +126,15 @@ final class Client {
     private int answer(SocketChannel channel, Sink sink) throws IOException, BadLocalMessage {
         while (true) {
             LocalMessage message = decoder.next();
-            switch (message) {
-                case Output output -> sink.accept(output);
-                case Exit exit -> {
-                    return exit.code();
-                }
-                case Request ignored -> throw new IOException("safeadmin sent a request");
-                case null -> read(channel);
+            // Not a switch over types: linking one generates a class, which takes milliseconds.
+            if (message == null) {
+                read(channel);
+            } else if (message instanceof Output output) {
+                sink.accept(output);
+            } else if (message instanceof Exit exit) {
+                return exit.code();
+            } else {
+                throw new IOException("safeadmin sent a request");
             }
         }
     }

@@ -68,26 +68,23 @@ public final class LocalCodec {
         }
     }
 
+    // No switch over types here: linking one generates a class, which slows down every command.
     private static int kind(LocalMessage message) {
-        return switch (message) {
-            case Request ignored -> REQUEST;
-            case Output ignored -> OUTPUT;
-            case Exit ignored -> EXIT;
-        };
+        return message instanceof Request ? REQUEST : message instanceof Output ? OUTPUT : EXIT;
     }
 
     private static byte[] body(LocalMessage message) {
-        return switch (message) {
-            case Request request -> body(request);
-            case Output output -> {
-                byte[] bytes = output.bytes();
-                yield ByteBuffer.allocate(1 + bytes.length)
-                        .put((byte) output.stream())
-                        .put(bytes)
-                        .array();
-            }
-            case Exit exit -> new byte[] {(byte) exit.code()};
-        };
+        if (message instanceof Request request) {
+            return body(request);
+        }
+        if (message instanceof Output output) {
+            byte[] bytes = output.bytes();
+            return ByteBuffer.allocate(1 + bytes.length)
+                    .put((byte) output.stream())
+                    .put(bytes)
+                    .array();
+        }
+        return new byte[] {(byte) ((Exit) message).code()};
     }
 
     private static byte[] body(Request request) {
