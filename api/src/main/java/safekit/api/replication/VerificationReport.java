@@ -12,7 +12,8 @@ import safekit.api.Result;
 /**
  * The result of comparing the secondary's data with the primary's.
  *
- * @param differences the first 10,000, each as {@code path: what differs}
+ * @param differences the first 10,000, each as {@code path: what differs}. The text form lacks
+ *     them, because they are reported as they are found
  * @param files how many were compared; 0 after a failure, like {@code bytes}
  * @param failure why not everything was compared; null if it was
  */
@@ -27,7 +28,7 @@ public record VerificationReport(
     private static final Pattern SUMMARY =
             Pattern.compile("Verified (\\d+) bytes, (\\d+) files: (?:equal|(\\d+) differences)");
 
-    /** Reads the answer of a module process, which has the same form as {@link #print} writes. */
+    /** Reads the answer of a module process: the differences, and then the summary or an error. */
     public static VerificationReport parse(List<String> lines) throws CommandFailed {
         String last = lines.isEmpty() ? "" : lines.getLast();
         List<String> differences = List.copyOf(lines.subList(0, Math.max(0, lines.size() - 1)));
@@ -50,7 +51,6 @@ public record VerificationReport(
 
     @Override
     public void print(Printer out) {
-        differences.forEach(out::line);
         if (failure != null) {
             out.errorLine(ERROR + failure);
             return;

@@ -142,6 +142,14 @@ public final class Call implements Reporter {
         reporter.step(text);
     }
 
+    /**
+     * Reports a finding of a slow query as soon as it is known, so that a caller who interrupts the
+     * query keeps it. The result must contain it too, but leave it out of its text form.
+     */
+    public void finding(String text) {
+        reporter.step(text);
+    }
+
     @Override
     public void warn(String text) {
         reporter.warn(text);

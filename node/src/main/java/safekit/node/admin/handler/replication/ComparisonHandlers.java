@@ -52,8 +52,14 @@ public record ComparisonHandlers(Modules modules, ModuleCalls calls) {
                             .accepted(call)
                             .lines()
                             .toList();
-            lines.addAll(page.subList(1, page.size()));
-            if (!page.getFirst().equals("more")) {
+            List<String> fresh = page.subList(1, page.size());
+            lines.addAll(fresh);
+            boolean last = !page.getFirst().equals("more");
+            if (question.equals(VERIFY) && !fresh.isEmpty()) {
+                // The last line of the answer is the summary.
+                fresh.subList(0, fresh.size() - (last ? 1 : 0)).forEach(call::finding);
+            }
+            if (last) {
                 return lines;
             }
             // Measuring costs a walk over all files, so it is done only for someone who watches.
