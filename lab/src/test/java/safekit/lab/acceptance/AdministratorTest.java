@@ -27,6 +27,7 @@ import safekit.lab.product.NotesModule;
  * TEST=AdministratorTest SEED=7} repeats a day, with {@code ACTS=3,8} only these acts of it.
  */
 @Tag("lab")
+@Tag("slow")
 class AdministratorTest {
     private static final long SEED = Long.getLong("admin.seed", 1);
     private static final int DAYS = Integer.getInteger("admin.days", 1);

@@ -10,6 +10,7 @@ import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** The replicated directory is the root of an xfs on node1, and on ext4 on node2. */
+@Tag("slow")
 class FileSystemsTest extends OnTwoNodes {
     private static final String EXCHANGE =
             "python3 -c 'import ctypes, sys; sys.exit(ctypes.CDLL(None).renameat2("
@@ -65,7 +66,6 @@ class FileSystemsTest extends OnTwoNodes {
     }
 
     @Test
-    @Tag("slow")
     void the_volume_grows_and_is_trimmed_on_a_primary_and_on_a_secondary() {
         pair.paired();
         try (var client = pair.client()) {

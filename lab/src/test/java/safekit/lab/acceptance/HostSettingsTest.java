@@ -10,6 +10,7 @@ import safekit.lab.host.Outcome;
 import safekit.lab.product.NotesModule;
 
 /** SafeKit on hosts with another locale, a restricted or broken SAFEVAR, and changing groups. */
+@Tag("slow")
 class HostSettingsTest extends OnTwoNodes {
     HostSettingsTest() {
         super(NotesModule.quick());
@@ -46,7 +47,6 @@ class HostSettingsTest extends OnTwoNodes {
     }
 
     @Test
-    @Tag("slow")
     void logs_and_vhost_work_when_safevar_is_mounted_noexec() {
         pair.bothStopped();
         node1.endDaemon();

@@ -18,6 +18,7 @@ import safekit.lab.product.NotesModule;
  * mount stands in for the volume, because it survives a power-off of the host.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("slow")
 class MissingVolumeTest extends OnTwoNodes {
     MissingVolumeTest() {
         super(NotesModule.quick());
@@ -33,7 +34,6 @@ class MissingVolumeTest extends OnTwoNodes {
     /** Such data has no anchor, and here /etc/fstab does not list the volume either. */
     @Test
     @Order(1)
-    @Tag("slow")
     void data_that_was_never_paired_is_protected_too() {
         node1.prim().becomes("ALONE Ready").stop().becomes("STOP NotReady");
         node1.sh("umount replicated").orThrow();
@@ -74,7 +74,6 @@ class MissingVolumeTest extends OnTwoNodes {
 
     @Test
     @Order(3)
-    @Tag("slow")
     void a_secondary_does_not_fill_the_mount_point_and_protects_a_late_volume() {
         pair.firstAlone();
         rebootWithoutVolume(node2);
@@ -94,7 +93,6 @@ class MissingVolumeTest extends OnTwoNodes {
 
     @Test
     @Order(4)
-    @Tag("slow")
     void a_volume_is_replaced_as_the_manual_says() {
         pair.firstAlone();
         node1.sh("echo kept > replicated/copied").orThrow();

@@ -9,6 +9,7 @@ import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 
 /** Starting and stopping a module on all nodes, and the outcome of the jobs of single commands. */
+@Tag("slow")
 class WholeModuleTest extends OnTwoNodes {
     WholeModuleTest() {
         super(NotesModule.quick().withSlowCopy(1000));
@@ -37,7 +38,6 @@ class WholeModuleTest extends OnTwoNodes {
     }
 
     @Test
-    @Tag("slow")
     void the_job_of_a_start_fails_when_the_module_stays_blocked() {
         pair.paired();
         node2.stop();
@@ -53,7 +53,6 @@ class WholeModuleTest extends OnTwoNodes {
     }
 
     @Test
-    @Tag("slow")
     void a_terminal_sees_the_progress_of_a_resync() {
         pair.firstAlone();
         node1.sh("head -c 10M /dev/urandom >replicated/large").orThrow();
