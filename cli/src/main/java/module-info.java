@@ -7,4 +7,5 @@ module safekit.cli {
     requires static org.jspecify;
     requires safekit.api;
     requires safekit.core;
+    requires tools.jackson.jr.ob;
 }

@@ -176,7 +176,7 @@ public final class Main {
                         System.err,
                         words.contains("interrupt=on"));
         if (words.getFirst().equals("upgrade plan")) {
-            return run.plan();
+            return run.plan(words.contains("output=json"));
         }
         return run.run(
                 words.contains("yes=on")

@@ -39,7 +39,9 @@ final class Syntax {
         if (operation.name().equals(MonitoringOperations.STATUS.name())) {
             addedOptions.add(WATCH);
         }
-        if (!operation.is(Trait.CLIENT_SIDE) && option(Common.OUTPUT.option()) == null) {
+        boolean hasJson =
+                !operation.is(Trait.CLIENT_SIDE) || operation.kind() == Operation.Kind.QUERY;
+        if (hasJson && option(Common.OUTPUT.option()) == null) {
             addedOptions.add(Common.OUTPUT);
         }
     }

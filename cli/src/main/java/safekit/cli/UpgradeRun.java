@@ -16,6 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import safekit.api.catalog.UpgradeOperations;
+import safekit.api.monitoring.UpgradePlan;
 import safekit.cli.Client.NotRunning;
 import safekit.core.config.module.service.Mode;
 import safekit.core.upgrade.NodeReport;
@@ -95,14 +96,19 @@ final class UpgradeRun {
     }
 
     /** Prints what {@link #run} would do. Returns the exit code. */
-    int plan() throws IOException, NotRunning {
+    int plan(boolean json) throws IOException, NotRunning {
         look();
-        List<Step> steps = show();
-        boolean refused = isRefused(steps);
-        if (steps.size() > 1 && !refused) {
-            out.println("To do this: safekit upgrade run");
+        var plan = UpgradePlan.of(known, Upgrade.plan(known, interrupt));
+        var printer = new StreamPrinter(out, err);
+        if (json) {
+            printer.json(plan);
+        } else {
+            plan.print(printer);
+            if (!plan.steps().isEmpty() && plan.exitCode() == 0) {
+                out.println("To do this: safekit upgrade run");
+            }
         }
-        return refused ? FAILURE : 0;
+        return plan.exitCode();
     }
 
     /**
@@ -112,8 +118,10 @@ final class UpgradeRun {
      */
     int run(@Nullable BufferedReader answers) throws IOException, NotRunning {
         look();
-        List<Step> steps = show();
-        if (isRefused(steps)) {
+        List<Step> steps = Upgrade.plan(known, interrupt);
+        var plan = UpgradePlan.of(known, steps);
+        plan.print(new StreamPrinter(out, err));
+        if (plan.exitCode() != 0) {
             return FAILURE;
         }
         if (steps.size() > 1 && answers != null) {
@@ -144,32 +152,6 @@ final class UpgradeRun {
             err.println("Error: " + e.getMessage());
             return FAILURE;
         }
-    }
-
-    private static boolean isRefused(List<Step> steps) {
-        return steps.getLast() instanceof Step.End end && end.verdict() == Step.Verdict.REFUSED;
-    }
-
-    /** Prints the plan. */
-    private List<Step> show() {
-        for (NodeReport each : known) {
-            out.println(
-                    each.silence().isEmpty()
-                            ? "%s runs SafeKit %s, installed is %s"
-                                    .formatted(each.node(), each.running(), each.installed())
-                            : "%s is not known: %s".formatted(each.node(), each.silence()));
-        }
-        List<Step> steps = Upgrade.plan(known, interrupt);
-        int number = 0;
-        for (Step step : steps) {
-            if (!(step instanceof Step.End end)) {
-                number++;
-                out.printf("%3d. %s%n", number, step.text());
-            } else if (number == 0 || isRefused(steps)) {
-                show(end);
-            }
-        }
-        return steps;
     }
 
     private void show(Step.End end) {

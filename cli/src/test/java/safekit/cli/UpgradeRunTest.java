@@ -141,7 +141,7 @@ class UpgradeRunTest {
 
     @Test
     void a_plan_changes_nothing() throws Exception {
-        assertThat(command().plan()).isZero();
+        assertThat(command().plan(false)).isZero();
         assertThat(said())
                 .isEqualTo(
                         """
@@ -153,6 +153,16 @@ class UpgradeRunTest {
                         To do this: safekit upgrade run
                         """);
         assertThat(pair.orders).isEmpty();
+    }
+
+    @Test
+    void a_plan_has_a_json_form() throws Exception {
+        assertThat(command().plan(true)).isZero();
+        assertThat(said())
+                .hasLineCount(1)
+                .startsWith(
+                        "{\"nodes\":[{\"name\":\"node1\",\"running\":\"1\",\"installed\":\"2\"},")
+                .contains("\"steps\":[\"node2: restart of safeadmin\",", "\"verdict\":\"WELL\"");
     }
 
     @Test

@@ -50,7 +50,7 @@ public final class JobOperations {
             SUBJECT.action("job cancel", Role.CONTROL)
                     .summary("cancel a running job")
                     .description(
-                            "The job stops waiting, and a configuration script that it runs is killed. What a module has already begun, such as a switchover, continues, and so does a change of the cluster.")
+                            "The job stops waiting, and a configuration script that it runs is killed. What a module has already begun, such as a switchover, continues. A deconfig or a change of the cluster is completed too, so that no node is left half configured.")
                     .with(ID)
                     .is(Trait.IMMEDIATE)
                     .in(Group.CONTROL)

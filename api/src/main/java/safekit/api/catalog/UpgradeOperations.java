@@ -7,6 +7,7 @@ import safekit.api.Operation.Subject;
 import safekit.api.Operation.Trait;
 import safekit.api.Parameter;
 import safekit.api.Role;
+import safekit.api.monitoring.UpgradePlan;
 import safekit.api.monitoring.UpgradeStatus;
 
 /** The operations that upgrade SafeKit itself. */
@@ -24,8 +25,8 @@ public final class UpgradeOperations {
     public static final Parameter<String> STATES =
             Parameter.anyText("states").described("the module states on which the plan is based");
 
-    public static final Operation<Done> UPGRADE_PLAN =
-            SUBJECT.query("upgrade plan", Role.ADMIN, Done.class)
+    public static final Operation<UpgradePlan> UPGRADE_PLAN =
+            SUBJECT.query("upgrade plan", Role.ADMIN, UpgradePlan.class)
                     .summary("show how all nodes would be upgraded to the installed version")
                     .description(
                             "Lists the restarts and switchovers in their order, or the nodes on which the new package is not installed yet. Nothing is changed.")

@@ -66,11 +66,7 @@ class CatalogTest {
     @Test
     void each_query_returns_data() {
         assertThat(Catalog.all())
-                .filteredOn(
-                        each ->
-                                each.kind() != Kind.ACTION
-                                        && !each.is(Trait.CLIENT_SIDE)
-                                        && !each.is(Trait.PEER))
+                .filteredOn(each -> each.kind() != Kind.ACTION && !each.is(Trait.PEER))
                 .filteredOn(each -> each.resultType() == Done.class)
                 .extracting(Operation::name)
                 .isEmpty();

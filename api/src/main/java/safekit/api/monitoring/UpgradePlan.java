@@ -1,0 +1,70 @@
+package safekit.api.monitoring;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import safekit.api.Printer;
+import safekit.api.Result;
+import safekit.core.upgrade.NodeReport;
+import safekit.core.upgrade.Step;
+
+/**
+ * How the nodes would be upgraded to the installed version.
+ *
+ * @param steps the restarts and switchovers, in their order
+ * @param verdict what would be true after the steps
+ * @param conclusion the verdict in words, with what to do about it
+ */
+public record UpgradePlan(
+        List<Node> nodes, List<String> steps, Step.Verdict verdict, String conclusion)
+        implements Result {
+
+    /**
+     * The versions of a node.
+     *
+     * @param failure why they are unknown, and therefore null
+     */
+    public record Node(
+            String name,
+            @Nullable String running,
+            @Nullable String installed,
+            @Nullable String failure) {}
+
+    /** Describes a plan, whose last step is its end. */
+    public static UpgradePlan of(List<NodeReport> reports, List<Step> plan) {
+        var nodes = new ArrayList<Node>();
+        for (NodeReport each : reports) {
+            nodes.add(
+                    each.silence().isEmpty()
+                            ? new Node(each.node(), each.running(), each.installed(), null)
+                            : new Node(each.node(), null, null, each.silence()));
+        }
+        var end = (Step.End) plan.getLast();
+        List<String> steps = plan.subList(0, plan.size() - 1).stream().map(Step::text).toList();
+        return new UpgradePlan(nodes, steps, end.verdict(), end.text());
+    }
+
+    @Override
+    public void print(Printer out) {
+        for (Node each : nodes) {
+            out.line(
+                    each.failure() == null
+                            ? "%s runs SafeKit %s, installed is %s"
+                                    .formatted(each.name(), each.running(), each.installed())
+                            : "%s is not known: %s".formatted(each.name(), each.failure()));
+        }
+        for (int i = 0; i < steps.size(); i++) {
+            out.line("%3d. %s".formatted(i + 1, steps.get(i)));
+        }
+        if (steps.isEmpty() && verdict == Step.Verdict.WELL) {
+            out.line(conclusion);
+        } else if (steps.isEmpty() || verdict == Step.Verdict.REFUSED) {
+            out.errorLine("Error: " + conclusion);
+        }
+    }
+
+    @Override
+    public int exitCode() {
+        return verdict == Step.Verdict.REFUSED ? 1 : 0;
+    }
+}
