@@ -37,7 +37,7 @@ help:
 	@echo "make lab      acceptance tests on lab hosts: TEST=MirrorTest for one class, SEED and ACTS for AdministratorTest"
 	@echo "make compatibility  the acceptance tests of the first release on today's tree: TEST as above"
 	@echo "make demo     a failover on two hosts, then a farm of three: ARGS=--exit to end by itself"
-	@echo "make bench    figures and their baselines: AREA=failover, farm, footprint, replication, resync, sim; QUICK=1; for replication BEFORE=commit"
+	@echo "make bench    figures and their baselines: AREA=failover, farm, footprint, replication, resync, sim, web; QUICK=1; for replication BEFORE=commit"
 	@echo "make soak     what CI runs small at its full size, hours: SEEDS=200000 DAYS=500 ROUNDS=100 OPERATIONS=1000000"
 	@echo "make days     days of a random administrator, a part of soak: DAYS=500 from SEED=1 on PAIRS=10, or ONLY=7,9"
 	@echo "make sim      simulation: SEEDS=100000, or SEED=7 to replay one with its trace, STEPS=3,8 of it"
@@ -119,7 +119,7 @@ demo: prepare-demo $(BUILT)
 
 # Only when a source is newer: tests, demo and figures need a tree, not a new one.
 $(BUILT): $(shell find core/src/main api/src/main linux/src/main replication/src/main node/src/main \
-    cli/src/main packaging pom.xml -type f -not -path '*/target/*')
+    cli/src/main web/src/main packaging pom.xml -type f -not -path '*/target/*')
 	packaging/dist
 
 # An area that cannot be measured is refused before the tree is built.

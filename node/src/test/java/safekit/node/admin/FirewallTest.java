@@ -130,7 +130,7 @@ class FirewallTest {
         assertThat(said)
                 .isEqualTo(
                         """
-                        6
+                        7
                         -P INPUT DROP
                         -A INPUT -j SAFEKIT
                         -A INPUT -p tcp -m tcp --dport 22 -j ACCEPT
@@ -140,11 +140,12 @@ class FirewallTest {
                         -A SAFEKIT -p tcp -m tcp --dport 5608 -j ACCEPT
                         -A SAFEKIT -p udp -m udp --dport 8890 -j ACCEPT
                         -A SAFEKIT -p tcp -m tcp --dport 9010 -j ACCEPT
-                        7
+                        -A SAFEKIT -p tcp -m tcp --dport 9453 -j ACCEPT
+                        8
                         -P INPUT DROP
                         -P FORWARD ACCEPT
                         -P OUTPUT ACCEPT
-                        7
+                        8
                         """);
     }
 
@@ -186,7 +187,7 @@ class FirewallTest {
                         firewallcfg del web.1
                         MOVED=4900 firewallcfg add db
                         cmp now stored
-                        grep -v '\\(5608\\|8890\\|9010\\)"' now
+                        grep -v '\\(5608\\|8890\\|9010\\|9453\\)"' now
                         firewallcfg del
                         cat now stored
                         """);
@@ -195,7 +196,7 @@ class FirewallTest {
         String other = "dmz rule priority=\"1\" port port=\"9010\" protocol=\"tcp\" reject\n";
         assertThat(said)
                 .isEqualTo(
-                        "13\n"
+                        "15\n"
                                 + both.formatted("internal")
                                 + both.formatted("public")
                                 + other
@@ -246,30 +247,25 @@ class FirewallTest {
     }
 
     @Test
-    void port_9453_that_an_older_version_opened_is_closed_unless_the_cluster_uses_it()
+    void the_https_port_is_opened_where_an_older_version_ran_add_and_follows_the_configuration()
             throws Exception {
         String said =
                 run(
                         """
                         cd $SAFEVAR
-                        for command in repair restore del; do
-                            firewallcfg add
-                            echo 9453/tcp >>firewall/node
-                            iptables -A SAFEKIT -p tcp --dport 9453 -j ACCEPT
-                            firewallcfg $command >/dev/null
-                            echo $command $(iptables -S | grep -o '9010\\|9453')
-                        done
-                        MOVED=9453 firewallcfg add
-                        iptables -S | grep -c 9453
-                        touch runs
+                        web_ports() { echo $(iptables -S | grep -o '9010\\|9453\\|9443'); }
                         firewallcfg add
-                        echo 9453/tcp >>firewall/node
-                        echo 'public rule priority="4800" port port="9453" protocol="tcp" accept' |
-                            tee -a now >>stored
-                        firewallcfg restore
-                        echo firewalld $(cat now stored | grep -o '9010\\|9453' | sort -u)
+                        iptables -D SAFEKIT -p tcp --dport 9453 -j ACCEPT
+                        firewallcfg repair >/dev/null
+                        web_ports
+                        mkdir webservice
+                        echo 9443 >webservice/configured
+                        firewallcfg repair >/dev/null
+                        web_ports
+                        firewallcfg del
+                        web_ports
                         """);
-        assertThat(said).isEqualTo("repair 9010\nrestore 9010\ndel\n2\nfirewalld 9010\n");
+        assertThat(said).isEqualTo("9010 9453\n9010 9443\n\n");
     }
 
     @Test
