@@ -2,6 +2,9 @@ package safekit.api;
 
 /** Who calls an operation. */
 public record Caller(String user, Role role, Origin origin) {
+    /** Separates the name of a network client's user from its address. */
+    public static final String AT_WEB = "@web:";
+
     /** How a request has reached safeadmin. */
     public enum Origin {
         /** The Unix socket of this node, which root and the group {@code safekit} can use. */
@@ -15,6 +18,11 @@ public record Caller(String user, Role role, Origin origin) {
     /** This caller with at most this role. */
     public Caller limitedTo(Role limit) {
         return role.includes(limit) ? new Caller(user, limit, origin) : this;
+    }
+
+    /** Whether the request began at a network client, also if another node has forwarded it. */
+    public boolean isWebUser() {
+        return origin == Origin.WEB || user.contains(AT_WEB);
     }
 
     /** Whether the caller is the Unix user root of a cluster node. */

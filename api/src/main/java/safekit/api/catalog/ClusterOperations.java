@@ -12,6 +12,8 @@ import safekit.api.cluster.ClusterModules;
 import safekit.api.cluster.ClusterReceipt;
 import safekit.api.cluster.ClusterSignatures;
 import safekit.api.cluster.InvitationCode;
+import safekit.api.config.FileContent;
+import safekit.api.config.FileInfo;
 
 /** The operations that configure the cluster. */
 public final class ClusterOperations {
@@ -45,6 +47,13 @@ public final class ClusterOperations {
             Parameter.text("name")
                     .asWord("name")
                     .described("its name in the cluster; by default its host name");
+
+    public static final Parameter<byte[]> CONTENT =
+            Parameter.bytes("content").described("the text of a cluster.xml, at most 512 KiB");
+
+    public static final Parameter<String> EXPECTED =
+            ModuleFileOperations.EXPECTED.described(
+                    "the SHA-256 of the cluster.xml that is replaced, or none if there is none");
 
     /** Identifies a change of the cluster across its steps. */
     public static final Parameter<String> CHANGE_ID = Parameter.text("delivery").required();
@@ -110,8 +119,31 @@ public final class ClusterOperations {
                     .summary("check a cluster configuration")
                     .description(
                             "It also reports which modules could not continue in that cluster.")
-                    .with(FILE.asWord("file").required().described("the XML file to check"))
+                    .with(
+                            FILE.asWord("file")
+                                    .described(
+                                            "the XML file to check; by default the edited cluster.xml"),
+                            CONTENT)
                     .example("safekit cluster confcheck new.xml", "check a file before applying it")
+                    .add();
+
+    public static final Operation<FileContent> FILE_READ =
+            SUBJECT.query("cluster file read", Role.ADMIN, FileContent.class)
+                    .summary("print the edited cluster.xml")
+                    .description(
+                            "With -o json, the answer includes the file's signature (SHA-256).")
+                    .example("safekit cluster file read", "show SAFEVAR/cluster/cluster.xml")
+                    .add();
+
+    public static final Operation<FileInfo> FILE_WRITE =
+            SUBJECT.action("cluster file write", Role.ADMIN, FileInfo.class)
+                    .summary("check a cluster configuration and save it as cluster.xml")
+                    .description(
+                            "The command fails if the file no longer has the expected signature, so that nobody's edit is lost. Nothing is applied.")
+                    .with(ModuleFileOperations.SOURCE, EXPECTED, CONTENT)
+                    .example(
+                            "safekit cluster file write --from new.xml --expect none",
+                            "save the first cluster.xml")
                     .add();
 
     public static final Operation<ClusterSignatures> CONFINFO =

@@ -20,6 +20,12 @@ public final class JobOperations {
                     .required()
                     .described("the job, as job list shows it");
 
+    public static final Parameter<Integer> TIMEOUT =
+            Parameter.number("seconds")
+                    .asOption("-t", "seconds")
+                    .withDefault(0)
+                    .described("show the running job after this time; 0 means no limit");
+
     public static final Operation<JobList> LIST =
             SUBJECT.query("job list", Role.MONITOR, JobList.class)
                     .summary("list the running and recent actions of this node")
@@ -40,7 +46,7 @@ public final class JobOperations {
             SUBJECT.query("job wait", Role.CONTROL, JobReport.class)
                     .summary("wait until a job has ended, and show it")
                     .description("The exit code is 1 if the job has failed.")
-                    .with(ID)
+                    .with(ID, TIMEOUT)
                     .example(
                             "safekit job wait 1798307000000",
                             "resume waiting after a lost connection")
@@ -55,6 +61,13 @@ public final class JobOperations {
                     .is(Trait.IMMEDIATE)
                     .in(Group.CONTROL)
                     .example("safekit job cancel 1798307000000", "end a config script that hangs")
+                    .add();
+
+    /** Older versions ignore a request's expected state and output format, and lack this. */
+    public static final Operation<Done> SUPPORTED =
+            SUBJECT.query("job supported", Role.MONITOR, Done.class)
+                    .summary("succeed if this version can run the actions of the REST API")
+                    .is(Trait.PEER)
                     .add();
 
     private JobOperations() {}

@@ -17,6 +17,7 @@ public final class DataLoss {
                     ControlOperations.SECOND,
                     ControlOperations.SECONDFORCE,
                     QuarantineOperations.PURGE,
+                    ModuleOperations.INSTALL,
                     ModuleOperations.UNINSTALL,
                     ReplicationOperations.RFSSYNC_EXTERNAL,
                     ReplicationOperations.RFSSYNC_UNCHECKED);
@@ -48,6 +49,11 @@ public final class DataLoss {
         }
         if (operation.equals(QuarantineOperations.PURGE)) {
             return "the files in the quarantine, which may be the only copy";
+        }
+        if (operation.equals(ModuleOperations.INSTALL)) {
+            return arguments.has(ModuleOperations.REINSTALL)
+                    ? "the edits of the module's files that were never applied"
+                    : null;
         }
         if (operation.equals(ModuleOperations.UNINSTALL)) {
             return arguments.has(ModuleOperations.DISCARD)

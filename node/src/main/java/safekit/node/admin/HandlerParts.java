@@ -6,6 +6,7 @@ import safekit.node.admin.handler.cluster.InitHandlers;
 import safekit.node.admin.handler.cluster.TopologyHandlers;
 import safekit.node.admin.handler.control.AllNodesHandlers;
 import safekit.node.admin.handler.control.DrainHandlers;
+import safekit.node.admin.handler.control.ExpectedState;
 import safekit.node.admin.handler.control.LoopHandlers;
 import safekit.node.admin.handler.control.MaintenanceHandlers;
 import safekit.node.admin.handler.control.ResyncProgress;
@@ -86,6 +87,7 @@ record HandlerParts(
         new StopHandlers(modules, supervisor, bootStarts, stops, transitions).register(handlers);
         new WaitHandlers(modules, supervisor, bootStarts, states, new Endings(records), resyncs)
                 .register(handlers);
+        handlers.setPrecondition(new ExpectedState(modules, states));
         new LoopHandlers(modules, supervisor).register(handlers);
         var switches = new SwitchHandlers(services.home(), modules, supervisor, records);
         switches.register(handlers);

@@ -42,7 +42,7 @@ public final class LocalServer implements AutoCloseable {
         }
         Files.createDirectories(FileTree.parent(socket));
         ServerSocketChannel listener = listen(socket);
-        SocketGroup.maintain(socket, listener::isOpen);
+        SocketGroup.maintain(socket, "safekit", listener::isOpen);
         return start(socket, listener, handler);
     }
 

@@ -12,10 +12,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Lets root and the group {@code safekit} connect to a socket, and follows the group when it is
- * created, renumbered or deleted while safeadmin runs.
+ * Lets root and one group connect to a socket, and follows the group when it is created, renumbered
+ * or deleted while safeadmin runs.
  */
-final class SocketGroup {
+public final class SocketGroup {
     private static final System.Logger LOG = System.getLogger(SocketGroup.class.getName());
     private static final Path LOCAL_GROUPS = Path.of("/etc/group");
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -26,28 +26,33 @@ final class SocketGroup {
     private SocketGroup() {}
 
     /** Sets the socket's group now, and keeps it current while {@code open} is true. */
-    static void maintain(Path socket, BooleanSupplier open) throws IOException {
+    public static void maintain(Path socket, String group, BooleanSupplier open)
+            throws IOException {
         long modified = lastModified();
-        apply(socket);
-        Thread.ofPlatform().name("socket group").daemon().start(() -> poll(socket, open, modified));
+        apply(socket, group);
+        Thread.ofPlatform()
+                .name("socket group")
+                .daemon()
+                .start(() -> poll(socket, group, open, modified));
     }
 
     private static long lastModified() {
         return LOCAL_GROUPS.toFile().lastModified();
     }
 
-    private static void poll(Path socket, BooleanSupplier open, long applied) {
+    private static void poll(Path socket, String group, BooleanSupplier open, long applied) {
         long seen = applied;
         for (long polls = 1; open.getAsBoolean(); polls++) {
             long modified = lastModified();
             if (modified != seen || polls % POLLS_PER_LOOKUP == 0) {
                 seen = modified;
                 try {
-                    apply(socket);
+                    apply(socket, group);
                 } catch (IOException e) {
                     LOG.log(
                             System.Logger.Level.WARNING,
-                            "the group safekit is not applied: {0}",
+                            "the group {0} is not applied: {1}",
+                            group,
                             e);
                 }
             }
@@ -55,12 +60,12 @@ final class SocketGroup {
         }
     }
 
-    private static void apply(Path socket) throws IOException {
+    private static void apply(Path socket, String name) throws IOException {
         var view = Files.getFileAttributeView(socket, PosixFileAttributeView.class);
         var accounts = socket.getFileSystem().getUserPrincipalLookupService();
         String mode;
         try {
-            GroupPrincipal group = accounts.lookupPrincipalByGroupName("safekit");
+            GroupPrincipal group = accounts.lookupPrincipalByGroupName(name);
             if (!view.readAttributes().group().equals(group)) {
                 view.setGroup(group);
             }

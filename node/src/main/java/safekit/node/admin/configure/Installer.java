@@ -85,7 +85,7 @@ public final class Installer {
                                     + " and install it by its name");
         }
         try (var archive = new TemporaryArchive(services.home(), name)) {
-            Files.write(archive.file(), content);
+            archive.receive(content);
             InstalledModule installed =
                     install(name, archive.file().toString(), id, reinstall, reporter);
             return new InstalledModule(name, installed.id(), null);

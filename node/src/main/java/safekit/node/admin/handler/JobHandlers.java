@@ -2,6 +2,7 @@ package safekit.node.admin.handler;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.util.concurrent.TimeUnit;
 import safekit.api.Access;
 import safekit.api.CommandFailed;
 import safekit.api.Operation;
@@ -26,6 +27,7 @@ public record JobHandlers(Jobs jobs) {
         handlers.add(JobOperations.SHOW, call -> job(call).report());
         handlers.add(JobOperations.WAIT, this::await);
         handlers.addAction(JobOperations.CANCEL, this::cancel);
+        handlers.addAction(JobOperations.SUPPORTED, _ -> {});
     }
 
     /** A job's output can quote configurations, so it takes the role that the job itself needed. */
@@ -40,10 +42,15 @@ public record JobHandlers(Jobs jobs) {
 
     private JobReport await(Call call) throws IOException, CommandFailed {
         Job job = job(call);
+        long limit = TimeUnit.SECONDS.toNanos(call.get(JobOperations.TIMEOUT));
+        long begun = System.nanoTime();
         try {
             while (true) {
                 JobReport report = job.awaitEnd(PROGRESS_INTERVAL_MILLIS);
-                if (report.job().state() != JobSummary.State.RUNNING || call.isAbandoned()) {
+                boolean timeIsUp = limit > 0 && System.nanoTime() - begun >= limit;
+                if (report.job().state() != JobSummary.State.RUNNING
+                        || timeIsUp
+                        || call.isAbandoned()) {
                     return report;
                 }
                 Progress progress = report.progress();

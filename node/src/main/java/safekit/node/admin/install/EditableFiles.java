@@ -53,8 +53,11 @@ public record EditableFiles(ModuleHome module) {
             throw notFound(name);
         }
         byte[] content = readLimited(file);
-        String signature = HexFormat.of().formatHex(ConfigSignature.sha256().digest(content));
-        return new FileContent(name, signature, content);
+        return new FileContent(name, signature(content), content);
+    }
+
+    public static String signature(byte[] content) {
+        return HexFormat.of().formatHex(ConfigSignature.sha256().digest(content));
     }
 
     /** Creates or replaces a file atomically, if it still has the expected signature. */

@@ -40,6 +40,7 @@ import safekit.node.disk.PrivateFile;
 final class ModuleArchive {
     private static final long LARGEST = 1L << 30;
     private static final long LARGEST_USERCONFIG = 16 << 20;
+    private static final long LARGEST_UPLOAD = 64 << 20;
     private static final Path USERCONFIG = Path.of("conf/userconfig.xml");
 
     private ModuleArchive() {}
@@ -95,6 +96,16 @@ final class ModuleArchive {
                 Problem.Code.INVALID_CONFIGURATION, archive + " holds no " + USERCONFIG);
     }
 
+    /** Fails if an upload unpacks to more than 64 MiB. The sizes that it declares may be wrong. */
+    static void checkUpload(Path archive) throws IOException, CommandFailed {
+        try (ZipFile zip = open(archive)) {
+            long room = LARGEST_UPLOAD;
+            for (ZipEntry entry : Collections.list(zip.entries())) {
+                room -= copy(zip, entry, OutputStream.nullOutputStream(), room);
+            }
+        }
+    }
+
     private static ZipFile open(Path archive) throws IOException, CommandFailed {
         try {
             return new ZipFile(archive.toFile(), ArchiveEntries.OEM);
@@ -138,7 +149,8 @@ final class ModuleArchive {
                     throw new CommandFailed(
                                     Problem.Code.TOO_LARGE,
                                     zip.getName() + " is too large when unpacked")
-                            .because("the limits are 1 GiB in all, and 16 MiB for userconfig.xml");
+                            .because(
+                                    "the limits are 1 GiB in all, 64 MiB for an upload, and 16 MiB for userconfig.xml");
                 }
                 out.write(piece, 0, read);
             }

@@ -80,6 +80,12 @@ public final class TemporaryArchive implements AutoCloseable {
         }
     }
 
+    /** Stores the file that a network client has sent, unless it unpacks to too much data. */
+    public void receive(byte[] upload) throws IOException, CommandFailed {
+        Files.write(file(), upload);
+        ModuleArchive.checkUpload(file());
+    }
+
     @Override
     public void close() throws IOException {
         FileTree.delete(FileTree.parent(file));

@@ -114,14 +114,20 @@ final class LinkConnection implements MessageChannel {
     /** Connects to the daemon at this address, which must have the same key. */
     static LinkConnection to(InetSocketAddress address, ClusterKey key, Duration patience)
             throws IOException, Refused {
+        return to(address, key, patience, PATIENCE);
+    }
+
+    static LinkConnection to(
+            InetSocketAddress address, ClusterKey key, Duration toConnect, Duration toGreet)
+            throws IOException, Refused {
         SocketChannel socket = SocketChannel.open();
         try {
-            socket.socket().connect(address, Math.toIntExact(patience.toMillis()));
+            socket.socket().connect(address, Math.toIntExact(toConnect.toMillis()));
         } catch (IOException e) {
             socket.close();
             throw e;
         }
-        return new LinkConnection(socket, key, true, PATIENCE);
+        return new LinkConnection(socket, key, true, toGreet);
     }
 
     /** Answers a caller. Returns when it has shown, within the limit, that it has the same key. */

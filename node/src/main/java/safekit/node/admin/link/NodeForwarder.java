@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import safekit.api.Arguments;
+import safekit.api.Caller;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Operation;
@@ -21,6 +22,15 @@ public record NodeForwarder(Home home, ClusterCommands clusters, Answer.Handler 
         implements Forwarder {
     /** Released versions print a banner before each node's JSON for these. */
     private static final Set<String> JSON_WITH_BANNERS = Set.of("status", "healthcheck");
+
+    /** Whether a web request is for one named node, and gets its JSON without a wrapper. */
+    public static boolean wantsPlainAnswer(Arguments<?> arguments) {
+        String nodes = arguments.text(Common.NODES).strip();
+        return arguments.get(Common.OUTPUT).equals("json")
+                && !nodes.isEmpty()
+                && !nodes.equals("*")
+                && !nodes.contains(",");
+    }
 
     @Override
     public int forward(Call call, Answer answer) throws IOException, CommandFailed {
@@ -43,8 +53,12 @@ public record NodeForwarder(Home home, ClusterCommands clusters, Answer.Handler 
                         .with(
                                 Common.TERMINAL,
                                 call.has(Common.TERMINAL) && nodes.size() == 1 && !json);
-        var several =
-                new SeveralNodes(new NodeSession.Opener(home, cluster, here, call.caller().user()));
+        var sessions = new NodeSession.Opener(home, cluster, here, call.caller().user());
+        if (call.caller().origin() == Caller.Origin.WEB && wantsPlainAnswer(call.arguments())) {
+            return new SingleNode(sessions, nodes.getFirst(), answer)
+                    .run(forwarded, call.request(forwarded));
+        }
+        var several = new SeveralNodes(sessions);
         var format =
                 !json
                         ? SeveralNodes.Format.BANNERS

@@ -3,6 +3,7 @@ package safekit.node.admin.link;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -125,6 +126,11 @@ public interface NodeSession extends AutoCloseable {
          */
         public NodeSession open(String node) throws CommandFailed {
             return isHere(node) ? here(here, user) : new There(others.connect(node), this);
+        }
+
+        /** Like {@link #open}, with a limit for connecting. */
+        NodeSession openWithin(String node, Duration limit) throws CommandFailed {
+            return isHere(node) ? open(node) : new There(others.connectWithin(node, limit), this);
         }
     }
 

@@ -65,6 +65,16 @@ final class OtherNodes {
      * The sentence of a failure names each address and what went wrong there.
      */
     MessageChannel connect(String node) throws CommandFailed {
+        return connect(node, TO_CONNECT, LinkConnection.PATIENCE);
+    }
+
+    /** Like {@link #connect}, but the lans share this time, so that a dead one hides no other. */
+    MessageChannel connectWithin(String node, Duration limit) throws CommandFailed {
+        return connect(node, limit.dividedBy(Math.max(1, addresses(node).size())), limit);
+    }
+
+    private MessageChannel connect(String node, Duration toConnect, Duration toGreet)
+            throws CommandFailed {
         var lans = new ArrayList<>(List.of(config.commandLan()));
         lans.addAll(config.lans());
         var failures = new ArrayList<String>();
@@ -76,7 +86,7 @@ final class OtherNodes {
             String host = there.address().host();
             try {
                 var address = new InetSocketAddress(InetAddress.getByName(host), config.port());
-                return open(address);
+                return open(address, toConnect, toGreet);
             } catch (UnknownHostException e) {
                 failures.add(host + " cannot be resolved");
             } catch (IOException e) {
@@ -98,12 +108,13 @@ final class OtherNodes {
      * Connects with the cluster's key, or else with the former one: a node that was off when the
      * key changed still has that.
      */
-    private MessageChannel open(InetSocketAddress address) throws IOException, Refused {
+    private MessageChannel open(InetSocketAddress address, Duration toConnect, Duration toGreet)
+            throws IOException, Refused {
         try {
-            return LinkConnection.to(address, key, TO_CONNECT);
+            return LinkConnection.to(address, key, toConnect, toGreet);
         } catch (Refused refused) {
             if (refused.reason() == Refusal.Reason.WRONG_KEY && formerKey != null) {
-                return LinkConnection.to(address, formerKey, TO_CONNECT);
+                return LinkConnection.to(address, formerKey, toConnect, toGreet);
             }
             throw refused;
         }

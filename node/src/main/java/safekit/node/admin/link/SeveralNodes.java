@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -37,6 +38,12 @@ final class SeveralNodes {
     /** The exit code for a node that does not answer, as when safeadmin does not run here. */
     static final int NOT_REACHED = 3;
 
+    /** The output that all nodes together may have queued. Beyond it, they wait for the caller. */
+    private static final int MAX_QUEUED_BYTES = 4 << 20;
+
+    /** The heap that a queued message takes apart from its content. */
+    private static final int MESSAGE_OVERHEAD = 64;
+
     private final NodeSession.Opener sessions;
 
     SeveralNodes(NodeSession.Opener sessions) {
@@ -59,7 +66,8 @@ final class SeveralNodes {
      * @return the highest of their exit codes
      */
     int run(List<String> nodes, Request request, Format format, Answer answer) throws IOException {
-        List<Part> parts = nodes.stream().map(node -> new Part(node, request)).toList();
+        int capacity = MAX_QUEUED_BYTES / nodes.size();
+        List<Part> parts = nodes.stream().map(node -> new Part(node, request, capacity)).toList();
         parts.forEach(Part::begin);
         try {
             if (format == Format.JSON) {
@@ -108,12 +116,17 @@ final class SeveralNodes {
         private final String node;
         private final Request request;
         private final BlockingQueue<LocalMessage> said = new LinkedBlockingQueue<>();
+        private final int capacity;
+        private final Semaphore room;
+        private volatile boolean abandoned;
         private final AtomicReference<@Nullable NodeSession> open = new AtomicReference<>();
 
         /** Why the node has not answered. */
         private volatile @Nullable Problem problem;
 
-        Part(String node, Request request) {
+        Part(String node, Request request, int capacity) {
+            this.capacity = capacity;
+            this.room = new Semaphore(capacity);
             this.node = node;
             this.request = request;
         }
@@ -132,7 +145,7 @@ final class SeveralNodes {
                         sessions.isHere(node)
                                 ? request
                                 : LinkServer.within(LinkConnection.PATIENCE, request),
-                        said::add);
+                        this::enqueue);
             } catch (CommandFailed e) {
                 fail(e);
             } catch (IOException e) {
@@ -152,7 +165,24 @@ final class SeveralNodes {
 
         private void fail(CommandFailed failed) {
             problem = failed.problem();
-            said.add(Output.of(2, "Error: " + failed.sentence() + "\n"));
+            enqueue(Output.of(2, "Error: " + failed.sentence() + "\n"));
+        }
+
+        private void enqueue(Output output) {
+            try {
+                while (!abandoned) {
+                    if (room.tryAcquire(cost(output), 1, TimeUnit.SECONDS)) {
+                        said.add(output);
+                        return;
+                    }
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+
+        private int cost(Output output) {
+            return Math.min(capacity, output.bytes().length + MESSAGE_OVERHEAD);
         }
 
         NodeResults.Entry entry(int code, String output) {
@@ -180,7 +210,10 @@ final class SeveralNodes {
             while (true) {
                 switch (said.poll(1, TimeUnit.SECONDS)) {
                     case null -> {}
-                    case Output output -> sink.accept(output);
+                    case Output output -> {
+                        sink.accept(output);
+                        room.release(cost(output));
+                    }
                     case Exit exit -> {
                         return exit.code();
                     }
@@ -194,6 +227,7 @@ final class SeveralNodes {
 
         /** Tells the node that nobody waits any more. */
         void abandon() {
+            abandoned = true;
             NodeSession session = open.get();
             if (session != null) {
                 try {

@@ -2,6 +2,7 @@ package safekit.node.admin.operation;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 import safekit.api.Common;
 import safekit.node.admin.warden.Records;
@@ -16,13 +17,16 @@ final class CommandAudit {
      */
     private final Set<Long> running = ConcurrentHashMap.newKeySet();
 
+    /** Web commands have no process, so numbers above all process ids pair their two lines. */
+    private final AtomicLong webEntries = new AtomicLong(5_000_000);
+
     CommandAudit(Records records) {
         this.records = records;
     }
 
     /** Runs the command between its two lines in the log, and returns its exit code. */
     int run(Call call, IntSupplier command) {
-        long pid = call.get(Common.PID);
+        long pid = call.caller().isWebUser() ? webEntries.incrementAndGet() : call.get(Common.PID);
         boolean remote = call.author().contains("@");
         boolean tracked = !remote && pid != 0;
         if (tracked && !running.add(pid)) {

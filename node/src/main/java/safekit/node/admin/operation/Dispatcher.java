@@ -26,6 +26,9 @@ import safekit.node.local.CommandGuard;
 
 /** Authorizes, forwards, audits and runs the operation of each request. Thread-safe. */
 public final class Dispatcher {
+    /** Each job has a thread, and a detached one does not hold a connection. */
+    private static final int MAX_WEB_JOBS = 32;
+
     private final Handlers handlers;
     private final Jobs jobs;
     private final Forwarder forwarder;
@@ -81,16 +84,44 @@ public final class Dispatcher {
         if (call.has(Common.NODES) && !call.operation().is(Trait.COORDINATES_NODES)) {
             return forward(call, answer, response);
         }
-        if (!call.operation().isJob() || isDryRun(call)) {
+        return runHere(call, response);
+    }
+
+    private int runHere(Call call, Response response) {
+        boolean isJob = call.operation().isJob() && !isDryRun(call);
+        try {
+            if (call.operation().kind() == Operation.Kind.ACTION) {
+                Call _ = attempt(call, () -> admitted(call, isJob));
+            }
+        } catch (CommandFailed refused) {
+            return audited(call, () -> response.failure(refused));
+        }
+        if (!isJob) {
             return audited(call, () -> run(call, response));
         }
-        Job job = jobs.start(call.operation().name(), arguments.moduleName(), call.author());
+        Job job = jobs.start(call.operation().name(), call.arguments().moduleName(), call.author());
         if (call.has(Common.DETACH)) {
             int code = response.result(job.report());
             inBackground(job, () -> audited(call, () -> runJob(call, job, null)));
             return code;
         }
         return audited(call, () -> runJob(call, job, response));
+    }
+
+    private Call admitted(Call call, boolean isJob) throws IOException, CommandFailed {
+        if (isJob && call.caller().isWebUser() && runningWebJobs() >= MAX_WEB_JOBS) {
+            throw new CommandFailed(
+                            Problem.Code.BUSY, "too many actions of network clients are running")
+                    .advise("%s shows them", "safekit job list");
+        }
+        handlers.checkPrecondition(call);
+        return call;
+    }
+
+    private long runningWebJobs() {
+        return jobs.list().stream()
+                .filter(job -> job.ended() == null && job.author().contains(Caller.AT_WEB))
+                .count();
     }
 
     private static Arguments<?> parse(List<String> words) throws CommandFailed {

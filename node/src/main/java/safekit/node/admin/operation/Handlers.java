@@ -21,6 +21,8 @@ public final class Handlers {
     private final Map<String, List<Handler.Action>> guards = new HashMap<>();
     private final Map<String, Handler.Action> forwardingGuards = new HashMap<>();
 
+    private Handler.Action precondition = _ -> {};
+
     /** A handler of any kind. A stream emits its items and returns {@link Done}. */
     private interface Entry {
         Result run(Call call, Consumer<Result> items) throws IOException, CommandFailed;
@@ -62,6 +64,15 @@ public final class Handlers {
     /** Lets an operation be forwarded to other nodes only if this check does not fail. */
     public void guardForwarding(Operation<?> operation, Handler.Action check) {
         forwardingGuards.put(operation.name(), check);
+    }
+
+    /** Sets the check that each requested action must pass before its job starts. */
+    public void setPrecondition(Handler.Action check) {
+        precondition = check;
+    }
+
+    void checkPrecondition(Call call) throws IOException, CommandFailed {
+        precondition.run(call);
     }
 
     void checkForwarding(Call call) throws IOException, CommandFailed {

@@ -22,7 +22,6 @@ import java.util.List;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ClusterOperations;
-import safekit.api.cluster.ClusterCheck;
 import safekit.api.cluster.ClusterModules;
 import safekit.api.cluster.ClusterReceipt;
 import safekit.api.cluster.ClusterSignatures;
@@ -39,7 +38,6 @@ import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.disk.DurableFile;
 import safekit.node.home.Home;
-import safekit.node.local.CollectedReports;
 
 /** Shows and changes the cluster configuration of this node. */
 public record ClusterHandlers(
@@ -58,7 +56,7 @@ public record ClusterHandlers(
         handlers.addAction(ClusterOperations.DELKEY, call -> cluster.key(false, call));
         handlers.add(ClusterOperations.RECEIVE, this::receive);
         handlers.addAction(ClusterOperations.MAY_LEAVE, this::mayLeave);
-        handlers.add(ClusterOperations.CONFCHECK, this::confcheck);
+        new ClusterFileHandlers(home, change).register(handlers);
         handlers.add(ClusterOperations.CONFINFO, _ -> signatures());
         handlers.add(ClusterOperations.STATE, _ -> modules());
     }
@@ -134,17 +132,6 @@ public record ClusterHandlers(
         }
         cluster.deconfig();
         supervisor.clusterChanged(false);
-    }
-
-    private ClusterCheck confcheck(Call call) throws IOException, CommandFailed {
-        var findings = new CollectedReports();
-        try {
-            change.checkXml(call.path(FILE), findings);
-        } catch (CommandFailed invalid) {
-            findings.lines().forEach(call::warn);
-            throw invalid;
-        }
-        return new ClusterCheck(findings.lines());
     }
 
     private ClusterSignatures signatures() throws IOException, CommandFailed {
