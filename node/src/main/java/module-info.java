@@ -4,6 +4,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 module safekit.node {
     requires static transitive org.jspecify;
+    requires java.net.http;
     requires transitive java.sql;
     requires jdk.httpserver;
     requires jdk.net;

@@ -16,6 +16,7 @@ import safekit.node.setup.ModuleSetup;
 import safekit.node.store.SqliteLibrary;
 import safekit.node.systemd.ServiceManager;
 import safekit.node.web.PublicPages;
+import safekit.node.web.WebRoute;
 
 /**
  * The program safeadmin. It stays in the foreground; its arguments are SAFE and SAFEVAR. SIGTERM
@@ -66,7 +67,9 @@ public final class Main {
         LocalServer server = daemon.open();
         FirewallRepair.start(home);
         Path htdocs = home.safe().resolve("web/htdocs");
-        PublicPages pages = PublicPages.open(PublicPages.PORT, htdocs, daemon.sight());
+        PublicPages pages =
+                PublicPages.open(
+                        PublicPages.PORT, htdocs, daemon.sight(), () -> WebRoute.NOT_SET_UP);
         ServiceManager systemd = ServiceManager.ofThisProcess();
         Runtime.getRuntime()
                 .addShutdownHook(

@@ -31,6 +31,25 @@ interface Page extends HttpHandler {
         Answer with(String header, String value) {
             return new Answer(status, type, text, Map.of(header, value));
         }
+
+        /** Sends this answer and closes the connection. */
+        void send(HttpExchange exchange) throws IOException {
+            try (exchange) {
+                boolean head = exchange.getRequestMethod().equals("HEAD");
+                byte[] body = text.getBytes(StandardCharsets.UTF_8);
+                Headers sent = exchange.getResponseHeaders();
+                sent.set("Content-Type", type);
+                sent.set("Cache-Control", "no-store");
+                // In a farm each new connection can reach another node, so each request gets its
+                // own.
+                sent.set("Connection", "close");
+                headers.forEach(sent::set);
+                exchange.sendResponseHeaders(status, head ? -1 : body.length);
+                if (!head) {
+                    exchange.getResponseBody().write(body);
+                }
+            }
+        }
     }
 
     /** Answers a request for this path with this query. */
@@ -38,25 +57,12 @@ interface Page extends HttpHandler {
 
     @Override
     default void handle(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            String method = exchange.getRequestMethod();
-            boolean head = method.equals("HEAD");
-            String query = exchange.getRequestURI().getQuery();
-            Answer answer =
-                    head || method.equals("GET")
-                            ? answer(exchange.getRequestURI().getPath(), query == null ? "" : query)
-                            : Answer.plain(NOT_ALLOWED, "GET and HEAD only\n");
-            byte[] body = answer.text().getBytes(StandardCharsets.UTF_8);
-            Headers headers = exchange.getResponseHeaders();
-            headers.set("Content-Type", answer.type());
-            headers.set("Cache-Control", "no-store");
-            // In a farm each new connection can reach another node, so each request gets its own.
-            headers.set("Connection", "close");
-            answer.headers().forEach(headers::set);
-            exchange.sendResponseHeaders(answer.status(), head ? -1 : body.length);
-            if (!head) {
-                exchange.getResponseBody().write(body);
-            }
-        }
+        String method = exchange.getRequestMethod();
+        String query = exchange.getRequestURI().getQuery();
+        Answer answer =
+                method.equals("HEAD") || method.equals("GET")
+                        ? answer(exchange.getRequestURI().getPath(), query == null ? "" : query)
+                        : Answer.plain(NOT_ALLOWED, "GET and HEAD only\n");
+        answer.send(exchange);
     }
 }

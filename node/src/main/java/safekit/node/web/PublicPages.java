@@ -6,8 +6,9 @@ import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,26 +26,30 @@ public final class PublicPages implements AutoCloseable {
     private static final int RETRY_SECONDS = 2;
 
     static {
-        // Limits of the JDK's server, in seconds and numbers: no client can hold connections open
-        // for long.
+        // Limits of the JDK's server, in seconds and numbers. A limit on the response time would
+        // end
+        // relayed event streams: the relay limits each write, and a page fits into the send buffer.
         System.setProperty("sun.net.httpserver.maxReqTime", "5");
-        System.setProperty("sun.net.httpserver.maxRspTime", "10");
+        System.setProperty("sun.net.httpserver.maxReqHeaderSize", "32768");
         System.setProperty("jdk.httpserver.maxConnections", "500");
     }
 
     private final int port;
     private final HealthProbe probe;
     private final Mosaic mosaic;
-    private final ScheduledExecutorService later =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().name("public pages").daemon().factory());
+    private final WebEntrance entrance;
+    private final ScheduledThreadPoolExecutor later =
+            new ScheduledThreadPoolExecutor(
+                    1, Thread.ofPlatform().name("public pages").daemon().factory());
     private @Nullable HttpServer server;
     private boolean told;
 
-    private PublicPages(int port, Path htdocs, ModuleSight sight) {
+    private PublicPages(int port, Path htdocs, ModuleSight sight, Supplier<WebRoute> route) {
         this.port = port;
         probe = new HealthProbe(sight);
         mosaic = new Mosaic(htdocs.resolve("mosaic.html"), sight, probe);
+        entrance = new WebEntrance(route, later);
+        later.setRemoveOnCancelPolicy(true);
     }
 
     /**
@@ -52,9 +57,11 @@ public final class PublicPages implements AutoCloseable {
      *
      * @param port 0 for any free port
      * @param htdocs the directory of the pages
+     * @param route asked for each request that is not for a public page; must not block
      */
-    public static PublicPages open(int port, Path htdocs, ModuleSight sight) {
-        var pages = new PublicPages(port, htdocs, sight);
+    public static PublicPages open(
+            int port, Path htdocs, ModuleSight sight, Supplier<WebRoute> route) {
+        var pages = new PublicPages(port, htdocs, sight, route);
         pages.listen();
         return pages;
     }
@@ -67,6 +74,7 @@ public final class PublicPages implements AutoCloseable {
             HttpServer opened = HttpServer.create(new InetSocketAddress(port), WAITING);
             opened.createContext(HealthProbe.ROOT, probe);
             opened.createContext(Mosaic.ROOT, mosaic);
+            opened.createContext("/", entrance);
             opened.setExecutor(
                     Executors.newCachedThreadPool(
                             Thread.ofPlatform().name("page").daemon().factory()));
@@ -93,5 +101,6 @@ public final class PublicPages implements AutoCloseable {
         if (server != null) {
             server.stop(0);
         }
+        entrance.close();
     }
 }

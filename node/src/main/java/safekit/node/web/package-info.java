@@ -1,7 +1,7 @@
 /**
- * The HTTP pages that each node shows to everybody: {@link safekit.node.web.HealthProbe} for load
- * balancers, and {@link safekit.node.web.Mosaic}, the test page of farms. {@link
- * safekit.node.web.PublicPages} listens. Nobody can change anything here, and the pages tell only
- * names of nodes and whether a module is ready.
+ * Port 9010, on which {@link safekit.node.web.PublicPages} listens. Two pages are anonymous and do
+ * not depend on the web service: {@link safekit.node.web.HealthProbe} for load balancers, and
+ * {@link safekit.node.web.Mosaic}, the test page of farms. {@link safekit.node.web.WebEntrance}
+ * redirects or relays all other requests to the web service.
  */
 package safekit.node.web;

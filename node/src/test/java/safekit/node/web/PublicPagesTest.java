@@ -54,7 +54,7 @@ class PublicPagesTest {
     @BeforeEach
     void open() throws IOException {
         Files.writeString(htdocs.resolve("mosaic.html"), "the page");
-        pages = PublicPages.open(0, htdocs, new Sight());
+        pages = PublicPages.open(0, htdocs, new Sight(), () -> WebRoute.NOT_SET_UP);
     }
 
     @AfterEach
@@ -99,7 +99,7 @@ class PublicPagesTest {
         assertThat(answer("DELETE /var/modules/prim/ready.txt")).startsWith("HTTP/1.1 405");
         assertThat(answer("GET /var/modules/prim/other.txt")).startsWith("HTTP/1.1 404");
         assertThat(answer("GET /safekit/../mosaic.html")).startsWith("HTTP/1.1 404");
-        assertThat(answer("GET /")).startsWith("HTTP/1.1 404");
+        assertThat(answer("GET /")).startsWith("HTTP/1.1 503");
     }
 
     @Test

@@ -1,0 +1,236 @@
+package safekit.node.web;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes plain HTTP requests to the web service's loopback port, and streams the responses back. It
+ * holds one buffer per request, and takes only a part of the server's connections, so that the
+ * health probe always finds one. Thread-safe.
+ */
+final class HttpRelay implements AutoCloseable {
+    static final int MAX_REQUESTS = 100;
+
+    private static final System.Logger LOG = System.getLogger(HttpRelay.class.getName());
+    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
+    private static final int BUFFER_BYTES = 8192;
+    private static final int BAD_REQUEST = 400;
+    private static final Set<Integer> WITHOUT_BODY = Set.of(204, 304);
+
+    /** Headers that describe one connection, or that only the relay may set. */
+    private static final Set<String> NOT_PASSED =
+            Set.of(
+                    "connection",
+                    "content-length",
+                    "expect",
+                    "forwarded",
+                    "host",
+                    "http2-settings",
+                    "keep-alive",
+                    "te",
+                    "trailer",
+                    "transfer-encoding",
+                    "upgrade",
+                    "x-relay-token");
+
+    private static final WebRoute.Unavailable BUSY =
+            new WebRoute.Unavailable(
+                    "Too many plain HTTP requests are open",
+                    "Try again later, or change to HTTPS, which allows more",
+                    "safekit webservercfg --https");
+
+    private final Semaphore slots = new Semaphore(MAX_REQUESTS);
+    private final ScheduledExecutorService timer;
+    private final HttpClient client =
+            HttpClient.newBuilder()
+                    .version(HttpClient.Version.HTTP_1_1)
+                    .proxy(HttpClient.Builder.NO_PROXY)
+                    .connectTimeout(Duration.ofSeconds(5))
+                    .build();
+
+    HttpRelay(ScheduledExecutorService timer) {
+        this.timer = timer;
+    }
+
+    /** Returns null when the exchange has been answered, and otherwise the reason why not. */
+    @Nullable WebRoute pass(HttpExchange exchange, WebRoute.Relay target) throws IOException {
+        HttpRequest request;
+        try {
+            request = request(exchange, target);
+        } catch (IllegalArgumentException invalid) {
+            Page.Answer.plain(BAD_REQUEST, "The request has an invalid method or header.\n")
+                    .send(exchange);
+            return null;
+        }
+        if (!slots.tryAcquire()) {
+            return BUSY;
+        }
+        try {
+            HttpResponse<InputStream> response = send(request);
+            if (response == null) {
+                return WebRoute.NOT_RUNNING;
+            }
+            respond(exchange, response);
+            return null;
+        } finally {
+            slots.release();
+        }
+    }
+
+    private static HttpRequest request(HttpExchange exchange, WebRoute.Relay target) {
+        String url = "http://127.0.0.1:" + target.port() + WebEntrance.pathAndQuery(exchange);
+        var request =
+                HttpRequest.newBuilder(URI.create(url))
+                        .method(exchange.getRequestMethod(), body(exchange));
+        Headers headers = exchange.getRequestHeaders();
+        headers.forEach(
+                (name, values) -> {
+                    if (isPassed(name)) {
+                        values.forEach(value -> request.header(name, value));
+                    }
+                });
+        for (String host : headers.getOrDefault("Host", List.of())) {
+            request.header("X-Forwarded-Host", host);
+        }
+        return request.header("X-Relay-Token", target.token())
+                .header(
+                        "X-Forwarded-For",
+                        WebEntrance.literal(exchange.getRemoteAddress().getAddress()))
+                .build();
+    }
+
+    private static boolean isPassed(String header) {
+        String name = header.toLowerCase(Locale.ROOT);
+        return !NOT_PASSED.contains(name)
+                && !name.startsWith("x-forwarded-")
+                && !name.startsWith("proxy-");
+    }
+
+    private static BodyPublisher body(HttpExchange exchange) {
+        Headers headers = exchange.getRequestHeaders();
+        BodyPublisher stream = BodyPublishers.ofInputStream(exchange::getRequestBody);
+        if (headers.containsKey("Transfer-Encoding")) {
+            return stream;
+        }
+        String declared = headers.getFirst("Content-Length");
+        long length = declared == null ? 0 : Long.parseLong(declared);
+        return length == 0 ? BodyPublishers.noBody() : BodyPublishers.fromPublisher(stream, length);
+    }
+
+    /** Returns null if the service does not answer. */
+    private @Nullable HttpResponse<InputStream> send(HttpRequest request) throws IOException {
+        try {
+            return client.send(request, HttpResponse.BodyHandlers.ofInputStream());
+        } catch (IOException failure) {
+            // Clients can cause this by ending an upload, so it must not fill the log.
+            LOG.log(System.Logger.Level.DEBUG, "a relayed request failed: {0}", failure);
+            return null;
+        } catch (InterruptedException ended) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the relay was interrupted");
+        }
+    }
+
+    /**
+     * After a failure the exchange is not closed, because that would mark a truncated response as
+     * complete. The server drops the connection instead.
+     */
+    private void respond(HttpExchange exchange, HttpResponse<InputStream> response)
+            throws IOException {
+        try (InputStream body = response.body()) {
+            Headers headers = exchange.getResponseHeaders();
+            response.headers()
+                    .map()
+                    .forEach(
+                            (name, values) -> {
+                                if (isPassed(name)) {
+                                    values.forEach(value -> headers.add(name, value));
+                                }
+                            });
+            // An idle connection would count against the server's limit.
+            headers.set("Connection", "close");
+            long length = response.headers().firstValueAsLong("Content-Length").orElse(-1);
+            if (length == 0
+                    || exchange.getRequestMethod().equals("HEAD")
+                    || WITHOUT_BODY.contains(response.statusCode())) {
+                timed(() -> exchange.sendResponseHeaders(response.statusCode(), -1));
+            } else {
+                timed(
+                        () ->
+                                exchange.sendResponseHeaders(
+                                        response.statusCode(), Math.max(0, length)));
+                copy(body, exchange.getResponseBody());
+            }
+            timed(exchange::close);
+        }
+    }
+
+    private void copy(InputStream from, OutputStream to) throws IOException {
+        timed(to::flush);
+        byte[] buffer = new byte[BUFFER_BYTES];
+        for (int count = from.read(buffer); count >= 0; count = from.read(buffer)) {
+            int length = count;
+            timed(
+                    () -> {
+                        to.write(buffer, 0, length);
+                        to.flush();
+                    });
+        }
+    }
+
+    private interface Write {
+        void run() throws IOException;
+    }
+
+    /** Interrupts a write to a client that has stopped reading, which closes the connection. */
+    private void timed(Write write) throws IOException {
+        var alarm = new Alarm();
+        Future<?> pending =
+                timer.schedule(alarm::ring, WRITE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        try {
+            write.run();
+        } finally {
+            alarm.disarm();
+            pending.cancel(false);
+        }
+    }
+
+    /** Interrupts the thread that has created it, but never after it was disarmed. */
+    private static final class Alarm {
+        private @Nullable Thread thread = Thread.currentThread();
+
+        synchronized void ring() {
+            if (thread != null) {
+                thread.interrupt();
+            }
+        }
+
+        synchronized void disarm() {
+            thread = null;
+        }
+    }
+
+    @Override
+    public void close() {
+        client.shutdownNow();
+    }
+}
