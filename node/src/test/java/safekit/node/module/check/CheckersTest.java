@@ -26,6 +26,7 @@ import safekit.core.config.module.checker.Checker;
 import safekit.core.config.xml.Source;
 import safekit.node.web.ModuleSight;
 import safekit.node.web.PublicPages;
+import safekit.node.web.WebRoute;
 
 class CheckersTest {
     @TempDir private Path directory;
@@ -209,7 +210,7 @@ class CheckersTest {
         var other = new OtherNode();
         other.shows(Substate.Transient, 1);
         int port = freePort();
-        try (var _ = PublicPages.open(port, directory, other);
+        try (var _ = PublicPages.open(port, directory, other, () -> WebRoute.NOT_SET_UP);
                 var bench = new Bench(directory, module(port))) {
             bench.show(Bench.RUNNING);
             bench.await("module.other", "down");
