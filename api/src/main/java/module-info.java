@@ -10,6 +10,7 @@ module safekit.api {
     requires transitive safekit.core;
 
     exports safekit.api;
+    exports safekit.api.account;
     exports safekit.api.catalog;
     exports safekit.api.config;
     exports safekit.api.cluster;

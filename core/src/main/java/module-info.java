@@ -44,6 +44,7 @@ module safekit.core {
     exports safekit.core.status;
     exports safekit.core.upgrade;
     exports safekit.core.volume;
+    exports safekit.core.web;
     exports safekit.core.why;
     exports safekit.core.wire;
 }

@@ -6,8 +6,10 @@ module safekit.node {
     requires static transitive org.jspecify;
     requires java.net.http;
     requires transitive java.sql;
+    requires bcrypt;
     requires jdk.httpserver;
     requires jdk.net;
+    requires org.apache.commons.codec;
     requires org.xerial.sqlitejdbc;
     requires transitive safekit.api;
     requires transitive safekit.core;

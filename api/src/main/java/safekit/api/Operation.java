@@ -48,6 +48,7 @@ public record Operation<R extends Result>(
         CLUSTER("Configuring the cluster"),
         REPLICATION("Replicated data"),
         FARM("Virtual IP addresses and load balancing"),
+        WEB("Web service, users and API keys"),
         SCRIPTING("For scripts and checkers");
 
         private final String title;

@@ -27,6 +27,7 @@ public final class Catalog {
         add(ReplicationOperations.SUBJECT);
         add(QuarantineOperations.SUBJECT);
         add(FarmOperations.SUBJECT);
+        add(AccountOperations.SUBJECT);
         add(ProcessOperations.SUBJECT);
     }
 

@@ -320,6 +320,7 @@ final class Daemon implements AutoCloseable {
     }
 
     private void clusterChanged(@Nullable Cluster applied) throws IOException {
+        web.clusterChanged(applied);
         members.apply(applied);
         listener.apply(applied);
         events.peers().clusterChanged(applied);
@@ -341,6 +342,7 @@ final class Daemon implements AutoCloseable {
         pairs.heard();
         configParts.missed().heard();
         events.peers().membersChanged();
+        web.membersChanged();
         maintenance.wake();
     }
 

@@ -1,0 +1,132 @@
+package safekit.api.catalog;
+
+import safekit.api.Done;
+import safekit.api.Operation;
+import safekit.api.Operation.Group;
+import safekit.api.Operation.Subject;
+import safekit.api.Operation.Trait;
+import safekit.api.Parameter;
+import safekit.api.Role;
+import safekit.api.account.ApiKeyList;
+import safekit.api.account.EncodedEntries;
+import safekit.api.account.NewApiKey;
+import safekit.api.account.UserList;
+
+/**
+ * The operations on the users and API keys of the web service. Each change applies to all nodes.
+ */
+public final class AccountOperations {
+    static final Subject SUBJECT = new Subject(Group.WEB);
+
+    public static final Parameter<String> USER_NAME =
+            Parameter.name("name").asWord("NAME").required().described("the name of the user");
+
+    public static final Parameter<String> KEY_NAME =
+            USER_NAME.described("the name of the API key, which the command log shows");
+
+    public static final Parameter<String> ROLE =
+            Parameter.choice("role", "Admin", "Control", "Monitor")
+                    .asWord()
+                    .required()
+                    .described(
+                            "Monitor reads states and logs, Control also starts and stops modules, Admin also changes configurations");
+
+    public static final Parameter<String> ROLE_OPTION = ROLE.asOption("--role");
+
+    public static final Parameter<String> PASSWORD =
+            Parameter.secret("password")
+                    .asOption("-passwd", "PASSWORD")
+                    .required()
+                    .described(
+                            "at least 8 characters; without this option the command prompts for the password, or reads it from standard input");
+
+    public static final Parameter<String> STATE = Parameter.secret("state").required();
+
+    public static final Operation<Done> USER_ADD =
+            SUBJECT.action("user add", Role.ADMIN)
+                    .summary("add a user of the web service on all nodes")
+                    .with(USER_NAME, ROLE_OPTION, PASSWORD)
+                    .is(Trait.IMMEDIATE, Trait.THIS_NODE_ONLY)
+                    .example(
+                            "safekit user add alice --role Control",
+                            "add an operator, and prompt for her password")
+                    .add();
+
+    public static final Operation<Done> USER_PASSWD =
+            SUBJECT.action("user passwd", Role.ADMIN)
+                    .summary("change the password of a web user on all nodes")
+                    .description("The user's sessions end.")
+                    .with(USER_NAME, PASSWORD)
+                    .is(Trait.IMMEDIATE, Trait.THIS_NODE_ONLY)
+                    .example("safekit user passwd alice", "prompt for a new password")
+                    .add();
+
+    public static final Operation<Done> USER_ROLE =
+            SUBJECT.action("user role", Role.ADMIN)
+                    .summary("change the role of a web user on all nodes")
+                    .description("The last Admin keeps that role.")
+                    .with(USER_NAME, ROLE)
+                    .is(Trait.IMMEDIATE, Trait.THIS_NODE_ONLY)
+                    .example("safekit user role alice Monitor", "let alice only read")
+                    .add();
+
+    public static final Operation<Done> USER_REMOVE =
+            SUBJECT.action("user remove", Role.ADMIN)
+                    .summary("remove a web user from all nodes")
+                    .description("The last Admin cannot be removed.")
+                    .with(USER_NAME)
+                    .is(Trait.IMMEDIATE, Trait.THIS_NODE_ONLY)
+                    .example("safekit user remove alice", "remove alice and end her sessions")
+                    .add();
+
+    public static final Operation<UserList> USER_LIST =
+            SUBJECT.query("user list", Role.ADMIN, UserList.class)
+                    .summary("list the web users and their roles")
+                    .example("safekit user list", "see who can log in")
+                    .add();
+
+    public static final Operation<NewApiKey> KEY_CREATE =
+            SUBJECT.action("apikey create", Role.ADMIN, NewApiKey.class)
+                    .summary("create an API key that is valid on all nodes")
+                    .description(
+                            "The token is shown only once. Programs send it in the header Authorization: Bearer TOKEN.")
+                    .with(ROLE, KEY_NAME)
+                    .is(Trait.IMMEDIATE, Trait.THIS_NODE_ONLY)
+                    .example(
+                            "safekit apikey create Monitor prometheus",
+                            "create a key that can only read")
+                    .add();
+
+    public static final Operation<Done> KEY_PUSH =
+            SUBJECT.action("apikey push", Role.ADMIN)
+                    .summary("send an API key to all nodes now")
+                    .description(
+                            "Nodes get new keys automatically, so this is only needed to confirm it: the command warns about each node that it cannot reach.")
+                    .with(KEY_NAME)
+                    .is(Trait.IMMEDIATE, Trait.THIS_NODE_ONLY)
+                    .example("safekit apikey push prometheus", "check that all nodes have the key")
+                    .add();
+
+    public static final Operation<ApiKeyList> KEY_LIST =
+            SUBJECT.query("apikey list", Role.ADMIN, ApiKeyList.class)
+                    .summary("list the API keys, without their tokens")
+                    .example("safekit apikey list", "see which programs have access")
+                    .add();
+
+    public static final Operation<Done> KEY_DELETE =
+            SUBJECT.action("apikey delete", Role.ADMIN)
+                    .summary("delete an API key on all nodes")
+                    .with(KEY_NAME)
+                    .is(Trait.IMMEDIATE, Trait.THIS_NODE_ONLY)
+                    .example("safekit apikey delete prometheus", "revoke the key")
+                    .add();
+
+    /** Merges the caller's shared entries into those of the node, and returns the result. */
+    public static final Operation<EncodedEntries> EXCHANGE =
+            SUBJECT.action("web exchange", Role.ADMIN, EncodedEntries.class)
+                    .with(STATE)
+                    .is(Trait.PEER, Trait.UNAUDITED)
+                    .add();
+
+    private AccountOperations() {}
+}

@@ -1,0 +1,62 @@
+package safekit.node.admin.web.account;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import safekit.api.CommandFailed;
+import safekit.api.catalog.AccountOperations;
+import safekit.core.local.LocalMessage.Request;
+import safekit.node.admin.link.NodeQuery;
+import safekit.node.cluster.Cluster;
+import safekit.node.cluster.ClusterCommands;
+import safekit.node.cluster.ClusterMembers;
+
+/** The other nodes, as far as {@link SharedEntries} needs them. */
+public interface Peers {
+    /** The nodes of the cluster in the order of cluster.xml; empty if there is no cluster. */
+    record Members(List<String> nodes, String own) {
+        static final Members NONE = new Members(List.of(), "");
+
+        List<String> others() {
+            return nodes.stream().filter(node -> !node.equals(own)).toList();
+        }
+    }
+
+    Members members();
+
+    /** The other nodes whose heartbeats arrive. */
+    List<String> online();
+
+    /** Sends this node's encoded state to a node, and returns the state after its merge. */
+    String exchange(String node, String state) throws IOException, CommandFailed;
+
+    /** The nodes that the link between the daemons reaches. */
+    record Linked(ClusterCommands clusters, ClusterMembers living, NodeQuery query)
+            implements Peers {
+        private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+        @Override
+        public Members members() {
+            Cluster cluster = clusters.current();
+            return cluster == null
+                    ? Members.NONE
+                    : new Members(cluster.config().nodes(), cluster.ownNode());
+        }
+
+        @Override
+        public List<String> online() {
+            return living.others().stream().map(table -> table.confinfo().node()).toList();
+        }
+
+        @Override
+        public String exchange(String node, String state) throws IOException, CommandFailed {
+            List<String> words =
+                    AccountOperations.EXCHANGE
+                            .arguments()
+                            .with(AccountOperations.STATE, state)
+                            .words();
+            return query.ask(node, new Request("root", "/", Map.of(), words), TIMEOUT);
+        }
+    }
+}

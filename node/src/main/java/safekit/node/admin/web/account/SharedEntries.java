@@ -1,0 +1,165 @@
+package safekit.node.admin.web.account;
+
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
+import safekit.api.Problem;
+import safekit.api.account.EncodedEntries;
+import safekit.api.catalog.AccountOperations;
+import safekit.api.catalog.ClusterOperations;
+import safekit.node.admin.operation.Handlers;
+import safekit.node.cluster.Cluster;
+import safekit.node.home.Home;
+import safekit.node.local.Reporter;
+
+/**
+ * Named values that are the same on all nodes of the cluster. {@link safekit.core.web.SharedState}
+ * has the rule by which they are merged. Thread-safe.
+ */
+public final class SharedEntries implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(SharedEntries.class.getName());
+
+    private final EntryStore store;
+    private final EntryExchange exchange;
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private volatile @Nullable Cluster cluster;
+
+    /** The entries of a node that exchanges them with no other. */
+    public SharedEntries(Home home) {
+        this(home, new Alone());
+    }
+
+    /** Contacts no node by itself before {@link #start}. */
+    public SharedEntries(Home home, Peers peers) {
+        store = new EntryStore(home.var().resolve("webconf/shared.json"));
+        exchange = new EntryExchange(store, peers, this::notifyListeners);
+    }
+
+    /**
+     * The value of an entry; null if there is none. While the stored entries are unreadable, which
+     * {@code safekit status} reports, there is none and {@link #put} fails.
+     */
+    public @Nullable String get(String key) {
+        try {
+            return store.state().get(key);
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "{0}", e.getMessage());
+            return null;
+        }
+    }
+
+    /**
+     * Stores a value durably on this node. The other nodes get it in the background.
+     *
+     * @param value null removes the entry
+     */
+    public void put(String key, @Nullable String value) throws IOException {
+        store.put(List.of(key), value == null ? Map.of() : Map.of(key, value));
+        changed();
+    }
+
+    /** Exchanges the entries with all nodes now, and warns about each node that is not reached. */
+    public void distribute(Reporter reporter) throws IOException {
+        exchange.distribute(reporter);
+    }
+
+    /** Adds what is run after each change, on the thread that made it and without a lock. */
+    public void addListener(Runnable listener) {
+        listeners.add(listener);
+    }
+
+    public void register(Handlers handlers) {
+        handlers.add(
+                AccountOperations.EXCHANGE,
+                call -> new EncodedEntries(receive(call.get(AccountOperations.STATE))));
+        handlers.guard(ClusterOperations.JOIN, _ -> exchange.beforeJoin());
+    }
+
+    /** Merges the encoded state of another node, and returns the result. */
+    String receive(String state) throws IOException, CommandFailed {
+        return exchange.receive(state);
+    }
+
+    /** Begins to exchange the entries with nodes that come online. */
+    public void start() {
+        exchange.start();
+    }
+
+    /** Called when a node may have come online or gone offline. Does not block. */
+    public void membersChanged() {
+        exchange.wake();
+    }
+
+    /**
+     * Called when a cluster is applied, or with null when it is removed. A node that leaves its
+     * cluster keeps the entries, but they no longer win against those of a cluster that it joins.
+     */
+    public void clusterChanged(@Nullable Cluster next) {
+        Cluster former = cluster;
+        cluster = next;
+        try {
+            if (next == null || (former != null && !continues(former, next))) {
+                store.leaveCluster();
+            }
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.ERROR, "web accounts: {0}", e.getMessage());
+        }
+        exchange.forgetNodes();
+    }
+
+    /** Whether the cluster keeps its key or one of the other nodes. */
+    private static boolean continues(Cluster former, Cluster next) {
+        return (former.key().bytes() != null && former.key().equals(next.key()))
+                || !Collections.disjoint(otherAddresses(former), otherAddresses(next));
+    }
+
+    private static Set<String> otherAddresses(Cluster cluster) {
+        return cluster.config().lans().stream()
+                .flatMap(lan -> lan.nodes().stream())
+                .filter(node -> !node.name().equals(cluster.ownNode()))
+                .map(node -> node.address().key())
+                .collect(Collectors.toSet());
+    }
+
+    EntryStore store() {
+        return store;
+    }
+
+    /** Called, without the store's lock, after this node has changed entries. */
+    void changed() {
+        exchange.wake();
+        notifyListeners();
+    }
+
+    private void notifyListeners() {
+        listeners.forEach(Runnable::run);
+    }
+
+    @Override
+    public void close() {
+        exchange.close();
+    }
+
+    private record Alone() implements Peers {
+        @Override
+        public Members members() {
+            return Members.NONE;
+        }
+
+        @Override
+        public List<String> online() {
+            return List.of();
+        }
+
+        @Override
+        public String exchange(String node, String state) throws CommandFailed {
+            throw new CommandFailed(Problem.Code.NOT_FOUND, "there is no node " + node);
+        }
+    }
+}
