@@ -7,8 +7,11 @@ module safekit.node {
     requires java.net.http;
     requires transitive java.sql;
     requires bcrypt;
+    requires com.nimbusds.jose.jwt;
     requires jdk.httpserver;
     requires jdk.net;
+    requires json.smart;
+    requires oauth2.oidc.sdk;
     requires org.apache.commons.codec;
     requires org.xerial.sqlitejdbc;
     requires transitive safekit.api;
@@ -16,6 +19,7 @@ module safekit.node {
     requires transitive safekit.linux;
     requires safekit.replication;
     requires tools.jackson.jr.ob;
+    requires unboundid.ldapsdk;
 
     exports safekit.node.home;
     exports safekit.node.store;

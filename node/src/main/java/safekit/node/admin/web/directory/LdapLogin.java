@@ -1,0 +1,252 @@
+package safekit.node.admin.web.directory;
+
+import com.unboundid.ldap.sdk.DN;
+import com.unboundid.ldap.sdk.Filter;
+import com.unboundid.ldap.sdk.LDAPConnection;
+import com.unboundid.ldap.sdk.LDAPConnectionOptions;
+import com.unboundid.ldap.sdk.LDAPException;
+import com.unboundid.ldap.sdk.LDAPSearchException;
+import com.unboundid.ldap.sdk.LDAPURL;
+import com.unboundid.ldap.sdk.ResultCode;
+import com.unboundid.ldap.sdk.SearchRequest;
+import com.unboundid.ldap.sdk.SearchResultEntry;
+import com.unboundid.ldap.sdk.SearchScope;
+import com.unboundid.util.ssl.HostNameSSLSocketVerifier;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import javax.net.SocketFactory;
+import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
+import safekit.api.Role;
+import safekit.core.web.ExternalText;
+import safekit.core.web.WebConfig;
+import safekit.node.admin.web.account.Account;
+
+/**
+ * Checks a password against an LDAP directory or Active Directory: finds the user's entry with the
+ * search account, binds as that entry, and derives the role from its groups. Each login has its own
+ * connection, and referrals are not followed.
+ */
+public final class LdapLogin {
+    private static final System.Logger LOG = System.getLogger(LdapLogin.class.getName());
+    private static final int TIMEOUT_MILLIS = 3000;
+    private static final int MAX_MESSAGE_BYTES = 1 << 20;
+    private static final String MEMBER_OF = "memberOf";
+
+    /** Some servers report a locked or disabled account with one of the last three codes. */
+    private static final List<ResultCode> REFUSED_LOGIN =
+            List.of(
+                    ResultCode.INVALID_CREDENTIALS,
+                    ResultCode.INAPPROPRIATE_AUTHENTICATION,
+                    ResultCode.CONSTRAINT_VIOLATION,
+                    ResultCode.UNWILLING_TO_PERFORM);
+
+    private final LdapSettings settings;
+    private final LDAPConnection connection;
+
+    private LdapLogin(LdapSettings settings, LDAPConnection connection) {
+        this.settings = settings;
+        this.connection = connection;
+    }
+
+    /**
+     * The account, or null if the name or the password is wrong.
+     *
+     * @param authorities cacert.crt, whose CAs are trusted in addition to the system's
+     * @throws CommandFailed if the directory is unusable, or (FORBIDDEN) if the user has no role
+     */
+    public static @Nullable Account check(
+            WebConfig config, Path authorities, String user, String password) throws CommandFailed {
+        // A bind without a password succeeds as anonymous, and some servers end it at a NUL.
+        if (password.isEmpty() || password.contains("\0") || !ExternalText.isUserName(user)) {
+            return null;
+        }
+        LdapSettings settings = LdapSettings.of(config);
+        boolean tls = settings.servers().getFirst().getScheme().equals("ldaps");
+        SocketFactory sockets =
+                tls
+                        ? TrustedAuthorities.context(authorities).getSocketFactory()
+                        : SocketFactory.getDefault();
+        List<String> failures = new ArrayList<>();
+        for (LDAPURL server : settings.servers()) {
+            try (LDAPConnection connection =
+                    new LDAPConnection(sockets, options(), server.getHost(), server.getPort())) {
+                return new LdapLogin(settings, connection).logIn(user, password);
+            } catch (LDAPException e) {
+                failures.add(server.getHost() + ":" + server.getPort() + ": " + describe(e));
+            }
+        }
+        throw new CommandFailed(Code.UNREACHABLE, "the LDAP directory cannot be used")
+                .because(String.join(", ", failures))
+                .advise(
+                        "check the server and \"Define searchurl\" in SAFE/web/conf/httpd.conf"
+                                + (tls ? "; " + TrustedAuthorities.ADVICE : ""));
+    }
+
+    private static LDAPConnectionOptions options() {
+        LDAPConnectionOptions options = new LDAPConnectionOptions();
+        options.setUseSynchronousMode(true);
+        options.setConnectTimeoutMillis(TIMEOUT_MILLIS);
+        options.setResponseTimeoutMillis(TIMEOUT_MILLIS);
+        options.setMaxMessageSize(MAX_MESSAGE_BYTES);
+        options.setFollowReferrals(false);
+        options.setSSLSocketVerifier(new HostNameSSLSocketVerifier(true));
+        return options;
+    }
+
+    private static String describe(LDAPException failure) {
+        return failure.getCause() == null
+                ? failure.getResultCode().getName()
+                : Failures.rootCause(failure);
+    }
+
+    private @Nullable Account logIn(String user, String password)
+            throws LDAPException, CommandFailed {
+        bindAsSearchAccount();
+        SearchResultEntry entry = find(user);
+        if (entry == null || !hasPassword(entry, password)) {
+            return null;
+        }
+        String name = storedName(entry, user);
+        return new Account(name, settings.groups().isEmpty() ? Role.ADMIN : roleOf(entry, name));
+    }
+
+    private void bindAsSearchAccount() throws LDAPException, CommandFailed {
+        try {
+            connection.bind(settings.searchAccount().duplicate());
+        } catch (LDAPException e) {
+            ResultCode code = e.getResultCode();
+            if (code.equals(ResultCode.CONFIDENTIALITY_REQUIRED)
+                    || code.equals(ResultCode.STRONG_AUTH_REQUIRED)) {
+                throw Failures.misconfigured("searchurl", "the directory requires ldaps://");
+            }
+            if (REFUSED_LOGIN.contains(code) || code.equals(ResultCode.INVALID_DN_SYNTAX)) {
+                throw Failures.misconfigured(
+                        "binddn\" or \"Define bindpwd",
+                        "the directory rejects the search account (" + code.getName() + ")");
+            }
+            throw e;
+        }
+    }
+
+    private @Nullable SearchResultEntry find(String user) throws LDAPException, CommandFailed {
+        List<SearchResultEntry> entries = search(user);
+        if (entries.size() > 1) {
+            // Only the log says so: the client must not learn which names exist.
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "login of {0} refused: searchurl finds several LDAP entries with this name",
+                    user);
+        }
+        return entries.size() == 1 ? entries.getFirst() : null;
+    }
+
+    /** At most two entries, which is enough to see that a name is ambiguous. */
+    private List<SearchResultEntry> search(String user) throws LDAPException, CommandFailed {
+        SearchRequest search =
+                new SearchRequest(
+                        settings.base(),
+                        settings.scope(),
+                        settings.filterFor(user),
+                        settings.nameAttribute(),
+                        "uid",
+                        MEMBER_OF);
+        search.setSizeLimit(2);
+        try {
+            return connection.search(search).getSearchEntries();
+        } catch (LDAPSearchException e) {
+            if (e.getResultCode().equals(ResultCode.SIZE_LIMIT_EXCEEDED) && e.getEntryCount() > 1) {
+                return e.getSearchEntries();
+            }
+            if (isMissing(e)) {
+                throw Failures.misconfigured(
+                        "searchurl",
+                        "the base DN does not exist, or the search account may not read it");
+            }
+            throw e;
+        }
+    }
+
+    private boolean hasPassword(SearchResultEntry entry, String password) throws LDAPException {
+        try {
+            connection.bind(entry.getDN(), password);
+            return true;
+        } catch (LDAPException e) {
+            if (REFUSED_LOGIN.contains(e.getResultCode())) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** The directory ignores case; logs use its spelling, so that each user has one name. */
+    private String storedName(SearchResultEntry entry, String typed) {
+        for (String stored : values(entry, settings.nameAttribute())) {
+            if (stored.equalsIgnoreCase(typed) && ExternalText.isUserName(stored)) {
+                return stored;
+            }
+        }
+        return typed;
+    }
+
+    private Role roleOf(SearchResultEntry entry, String name) throws LDAPException, CommandFailed {
+        bindAsSearchAccount();
+        StringBuilder cause = new StringBuilder("the user is in none of the configured groups");
+        for (Map.Entry<Role, DN> group : settings.groups().entrySet()) {
+            try {
+                if (namesGroup(entry, group.getValue()) || isListed(entry, group.getValue())) {
+                    return group.getKey();
+                }
+            } catch (LDAPSearchException e) {
+                // One mistyped group must not lock out the members of the others.
+                if (!isMissing(e)) {
+                    throw e;
+                }
+                cause.append(", and the directory has no group ")
+                        .append(LdapSettings.defineOf(group.getKey()));
+            }
+        }
+        throw Failures.withoutRole(
+                name,
+                cause.toString(),
+                "add the user to admingroup, controlgroup or monitorgroup of httpd.conf");
+    }
+
+    private static boolean namesGroup(SearchResultEntry entry, DN group) throws LDAPException {
+        for (String dn : values(entry, MEMBER_OF)) {
+            if (DN.isValidDN(dn) && group.equals(new DN(dn))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isListed(SearchResultEntry entry, DN group) throws LDAPSearchException {
+        List<Filter> ways = new ArrayList<>();
+        ways.add(Filter.createEqualityFilter("member", entry.getDN()));
+        ways.add(Filter.createEqualityFilter("uniqueMember", entry.getDN()));
+        for (String uid : values(entry, "uid")) {
+            ways.add(Filter.createEqualityFilter("memberUid", uid));
+        }
+        SearchRequest search =
+                new SearchRequest(
+                        group.toString(),
+                        SearchScope.BASE,
+                        Filter.createORFilter(ways),
+                        SearchRequest.NO_ATTRIBUTES);
+        return connection.search(search).getEntryCount() > 0;
+    }
+
+    private static boolean isMissing(LDAPException failure) {
+        return failure.getResultCode().equals(ResultCode.NO_SUCH_OBJECT)
+                || failure.getResultCode().equals(ResultCode.REFERRAL);
+    }
+
+    private static List<String> values(SearchResultEntry entry, String attribute) {
+        String[] values = entry.getAttributeValues(attribute);
+        return values == null ? List.of() : List.of(values);
+    }
+}

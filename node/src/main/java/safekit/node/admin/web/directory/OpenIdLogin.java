@@ -1,0 +1,168 @@
+package safekit.node.admin.web.directory;
+
+import com.nimbusds.oauth2.sdk.util.URLUtils;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
+import safekit.api.Role;
+import safekit.api.web.OpenIdRedirect;
+import safekit.core.web.ExternalText;
+import safekit.core.web.WebConfig;
+import safekit.node.admin.web.account.Account;
+import safekit.node.admin.web.account.Accounts;
+import safekit.node.admin.web.directory.PendingLogins.Attempt;
+
+/**
+ * Logins through an OpenID Connect provider. The client secret, the PKCE verifier and the tokens
+ * stay in safeadmin; safewebserver sees only what the browser sees.
+ */
+public final class OpenIdLogin {
+    private static final Duration METADATA_LIFETIME = Duration.ofMinutes(5);
+    private static final int MAX_REDIRECT_LENGTH = 300;
+
+    private record Discovery(OpenIdProvider provider, long nanos) {}
+
+    private final Accounts accounts;
+    private final Path authorities;
+    private final PendingLogins pending = new PendingLogins(System::nanoTime);
+    private volatile @Nullable Discovery discovery;
+
+    /**
+     * @param authorities cacert.crt, whose CAs are trusted in addition to the system's
+     */
+    public OpenIdLogin(Accounts accounts, Path authorities) {
+        this.accounts = accounts;
+        this.authorities = authorities;
+    }
+
+    /**
+     * Starts a login.
+     *
+     * @param redirect the URL on this node to which the provider sends the browser back
+     */
+    public OpenIdRedirect begin(String redirect) throws CommandFailed {
+        if (!isRedirect(redirect)) {
+            throw new CommandFailed(
+                    Code.INVALID_ARGUMENT, "the redirect URI must be https://HOST:PORT/openid");
+        }
+        OpenIdProvider provider = provider();
+        Attempt attempt = pending.add(redirect);
+        return new OpenIdRedirect(provider.loginUrl(attempt), attempt.binding());
+    }
+
+    /**
+     * Completes a login, once.
+     *
+     * @param query the query string with which the browser has come back, still URL-encoded
+     * @param binding the value that {@link #begin} returned for this browser
+     */
+    public Account finish(String query, String binding) throws CommandFailed {
+        Attempt attempt = pending.take(binding, parameter(query, "state"));
+        if (attempt == null) {
+            throw refused("it has expired, is already complete, or began in another browser");
+        }
+        String error = parameter(query, "error");
+        String code = parameter(query, "code");
+        if (error != null || code == null) {
+            throw refused(
+                    "the provider answered "
+                            + (error == null ? "without a code" : ExternalText.printable(error)));
+        }
+        OpenIdProvider provider = provider();
+        Map<String, Object> claims = provider.claims(attempt, code);
+        String user = userOf(provider.settings(), claims);
+        return new Account(user, roleOf(provider.settings(), user, claims));
+    }
+
+    static CommandFailed refused(String cause) {
+        return new CommandFailed(Code.UNAUTHENTICATED, "the OpenID login failed")
+                .because(cause)
+                .advise("log in again");
+    }
+
+    /** The metadata is cached, so that anonymous clients cannot flood the provider. */
+    private OpenIdProvider provider() throws CommandFailed {
+        WebConfig config = accounts.config();
+        if (config.authentication() != WebConfig.Authentication.OPENID) {
+            throw new CommandFailed(Code.CONFLICT, "OpenID Connect is not enabled")
+                    .advise("log in with a password");
+        }
+        OpenIdSettings settings = OpenIdSettings.of(config);
+        Discovery last = discovery;
+        if (last == null
+                || !last.provider().settings().equals(settings)
+                || System.nanoTime() - last.nanos() > METADATA_LIFETIME.toNanos()) {
+            last = new Discovery(new OpenIdProvider(settings, authorities), System.nanoTime());
+            discovery = last;
+        }
+        return last.provider();
+    }
+
+    private static String userOf(OpenIdSettings settings, Map<String, Object> claims)
+            throws CommandFailed {
+        String claim = settings.userClaim();
+        if (!(claims.get(claim) instanceof String user)) {
+            throw Failures.misconfigured(
+                    "OIDCRemoteUserClaim\" or \"Define OIDCScope",
+                    "the OpenID provider does not send the claim " + claim);
+        }
+        if (!ExternalText.isUserName(user)) {
+            throw new CommandFailed(Code.FORBIDDEN, "the claim " + claim + " is not a user name")
+                    .because("it is too long, or has control characters or a reserved form");
+        }
+        if (claim.equals("email") && "false".equals(String.valueOf(claims.get("email_verified")))) {
+            throw new CommandFailed(Code.FORBIDDEN, "the address " + user + " is not verified")
+                    .advise("verify it at the OpenID provider");
+        }
+        return user;
+    }
+
+    private Role roleOf(OpenIdSettings settings, String user, Map<String, Object> claims)
+            throws CommandFailed {
+        if (!settings.rules().isEmpty()) {
+            Role role = settings.roleOf(claims);
+            if (role == null) {
+                throw Failures.withoutRole(
+                        user,
+                        "no claim matches AdminClaim, ControlClaim or MonitorClaim of httpd.conf",
+                        "assign a role at the OpenID provider");
+            }
+            return role;
+        }
+        Role role = accounts.hasGroupFile() ? accounts.roleFromGroupFile(user) : Role.ADMIN;
+        if (role == null) {
+            throw Failures.withoutRole(
+                    user, "the name is in no group", "add it to SAFE/web/conf/group.conf");
+        }
+        return role;
+    }
+
+    /** The value of a parameter that occurs exactly once and is not blank. */
+    private static @Nullable String parameter(String query, String name) throws CommandFailed {
+        try {
+            List<String> values = URLUtils.parseParameters(query).getOrDefault(name, List.of());
+            return values.size() == 1 && !values.getFirst().isBlank() ? values.getFirst() : null;
+        } catch (IllegalArgumentException _) {
+            throw refused("the query string is malformed");
+        }
+    }
+
+    private static boolean isRedirect(String redirect) {
+        try {
+            URI url = new URI(redirect);
+            return redirect.length() <= MAX_REDIRECT_LENGTH
+                    && "https".equals(url.getScheme())
+                    && "/openid".equals(url.getRawPath())
+                    && url.getRawQuery() == null
+                    && url.getRawFragment() == null;
+        } catch (URISyntaxException _) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package safekit.node.admin.web.directory;
+
+import com.nimbusds.oauth2.sdk.http.HTTPRequest;
+import com.nimbusds.oauth2.sdk.http.HTTPResponse;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
+import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
+
+/**
+ * Sends requests to the OpenID provider. Unlike the client that Nimbus includes, it limits the size
+ * of an answer and the time for all of it. It follows no redirects.
+ */
+final class ProviderClient implements AutoCloseable {
+    private static final int TIMEOUT_SECONDS = 5;
+    private static final int MAX_BODY_BYTES = 512 * 1024;
+
+    private final HttpClient client;
+
+    ProviderClient(Path authorities) throws CommandFailed {
+        this.client =
+                HttpClient.newBuilder()
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .sslContext(TrustedAuthorities.context(authorities))
+                        .build();
+    }
+
+    /** The body of a document that must exist. */
+    String get(URI url) throws CommandFailed {
+        HTTPResponse response = send(new HTTPRequest(HTTPRequest.Method.GET, url));
+        if (response.getStatusCode() != HTTPResponse.SC_OK) {
+            throw unusable(url + " answers with status " + response.getStatusCode());
+        }
+        return response.getBody();
+    }
+
+    HTTPResponse send(HTTPRequest request) throws CommandFailed {
+        URI url = request.getURI();
+        try {
+            HttpResponse<String> answer =
+                    client.sendAsync(
+                                    convert(request),
+                                    BodyHandlers.limiting(BodyHandlers.ofString(), MAX_BODY_BYTES))
+                            .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            HTTPResponse response = new HTTPResponse(answer.statusCode());
+            answer.headers()
+                    .firstValue("Content-Type")
+                    .ifPresent(type -> response.setHeader("Content-Type", type));
+            response.setBody(answer.body());
+            return response;
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof ConnectException) {
+                throw unusable("no connection to " + url.getAuthority());
+            }
+            CommandFailed failure = unusable(url + ": " + Failures.rootCause(e));
+            throw e.getCause() instanceof SSLException
+                    ? failure.advise(TrustedAuthorities.ADVICE)
+                    : failure;
+        } catch (TimeoutException _) {
+            throw unusable(url + " did not answer within " + TIMEOUT_SECONDS + " s");
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailed(Code.CANCELLED, "the login was interrupted");
+        }
+    }
+
+    private static HttpRequest convert(HTTPRequest request) throws CommandFailed {
+        String body = request.getBody();
+        HttpRequest.Builder converted =
+                HttpRequest.newBuilder(request.getURI())
+                        .method(
+                                request.getMethod().name(),
+                                body == null
+                                        ? BodyPublishers.noBody()
+                                        : BodyPublishers.ofString(body));
+        try {
+            request.getHeaderMap()
+                    .forEach((name, values) -> values.forEach(v -> converted.header(name, v)));
+        } catch (IllegalArgumentException _) {
+            // The exception quotes the header, which holds a token.
+            throw unusable("its access token is malformed");
+        }
+        return converted.build();
+    }
+
+    static CommandFailed unusable(String cause) {
+        return new CommandFailed(Code.UNREACHABLE, "the OpenID provider cannot be used")
+                .because(cause)
+                .advise(
+                        "check the provider and \"Define OIDCProviderMetadataURL\" in"
+                                + " SAFE/web/conf/httpd.conf");
+    }
+
+    @Override
+    public void close() {
+        client.shutdownNow();
+    }
+}
