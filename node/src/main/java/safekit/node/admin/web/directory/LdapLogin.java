@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import javax.net.SocketFactory;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
@@ -65,18 +66,19 @@ public final class LdapLogin {
             return null;
         }
         LdapSettings settings = LdapSettings.of(config);
-        boolean tls = settings.servers().getFirst().getScheme().equals("ldaps");
+        boolean tls = settings.servers().getFirst().getScheme().equalsIgnoreCase("ldaps");
         SocketFactory sockets =
                 tls
                         ? TrustedAuthorities.context(authorities).getSocketFactory()
                         : SocketFactory.getDefault();
         List<String> failures = new ArrayList<>();
         for (LDAPURL server : settings.servers()) {
+            String host = Objects.requireNonNull(server.getHost());
             try (LDAPConnection connection =
-                    new LDAPConnection(sockets, options(), server.getHost(), server.getPort())) {
+                    new LDAPConnection(sockets, options(), host, server.getPort())) {
                 return new LdapLogin(settings, connection).logIn(user, password);
             } catch (LDAPException e) {
-                failures.add(server.getHost() + ":" + server.getPort() + ": " + describe(e));
+                failures.add(host + ":" + server.getPort() + ": " + describe(e));
             }
         }
         throw new CommandFailed(Code.UNREACHABLE, "the LDAP directory cannot be used")
@@ -156,10 +158,10 @@ public final class LdapLogin {
                         MEMBER_OF);
         search.setSizeLimit(2);
         try {
-            return connection.search(search).getSearchEntries();
+            return Objects.requireNonNull(connection.search(search).getSearchEntries());
         } catch (LDAPSearchException e) {
             if (e.getResultCode().equals(ResultCode.SIZE_LIMIT_EXCEEDED) && e.getEntryCount() > 1) {
-                return e.getSearchEntries();
+                return Objects.requireNonNull(e.getSearchEntries());
             }
             if (isMissing(e)) {
                 throw Failures.misconfigured(

@@ -65,7 +65,11 @@ record LdapSettings(List<LDAPURL> servers, SimpleBindRequest searchAccount, Map<
         List<LDAPURL> servers = new ArrayList<>();
         for (String host : url.group(2).strip().split("\\s+", -1)) {
             try {
-                servers.add(new LDAPURL(url.group(1) + host + url.group(3)));
+                LDAPURL server = new LDAPURL(url.group(1) + host + url.group(3));
+                if (!server.hostProvided()) {
+                    throw invalidUrl();
+                }
+                servers.add(server);
             } catch (LDAPException _) {
                 // The library's message quotes the URL, which is not for anonymous clients.
                 throw invalidUrl();

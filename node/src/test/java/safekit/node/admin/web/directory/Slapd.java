@@ -1,0 +1,97 @@
+package safekit.node.admin.web.directory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+
+/** OpenLDAP's server on two loopback ports, with a self-signed certificate. */
+final class Slapd {
+    private static final String CONFIGURATION =
+            """
+            include /etc/ldap/schema/core.schema
+            include /etc/ldap/schema/cosine.schema
+            include /etc/ldap/schema/nis.schema
+            modulepath /usr/lib/ldap
+            moduleload back_mdb
+            moduleload memberof
+            TLSCertificateFile DIR/server.crt
+            TLSCertificateKeyFile DIR/server.key
+            # Like Active Directory, accept a name with an empty password as an anonymous bind.
+            allow bind_anon_dn
+            database mdb
+            suffix "dc=example"
+            directory DIR
+            access to attrs=userPassword by * auth
+            access to * by dn.exact="cn=search,dc=example" read by * auth
+            """;
+
+    final int port = freePort();
+    final int tlsPort = freePort();
+    private final Process process;
+
+    Slapd(Path directory, String ldif, String certifiedName)
+            throws IOException, InterruptedException {
+        Files.writeString(
+                directory.resolve("slapd.conf"),
+                CONFIGURATION.replace("DIR", directory.toString()));
+        Files.writeString(directory.resolve("entries.ldif"), ldif);
+        run(
+                directory,
+                "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2"
+                        + " -keyout server.key -out server.crt -subj /CN=directory"
+                        + " -addext subjectAltName=DNS:"
+                        + certifiedName);
+        run(directory, "/usr/sbin/slapadd -q -f slapd.conf -l entries.ldif");
+        String urls = "ldap://127.0.0.1:%d ldaps://127.0.0.1:%d".formatted(port, tlsPort);
+        Path log = directory.resolve("slapd.log");
+        process =
+                new ProcessBuilder("/usr/sbin/slapd", "-d", "none", "-f", "slapd.conf", "-h", urls)
+                        .directory(directory.toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start();
+        while (!listens()) {
+            assertThat(process.waitFor(20, TimeUnit.MILLISECONDS))
+                    .as("slapd has ended: %s", Files.readString(log))
+                    .isFalse();
+        }
+    }
+
+    private boolean listens() throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), tlsPort)) {
+            return socket.isConnected();
+        } catch (ConnectException _) {
+            return false;
+        }
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+
+    private static void run(Path directory, String command)
+            throws IOException, InterruptedException {
+        Path log = directory.resolve("command.log");
+        int status =
+                new ProcessBuilder(command.split(" ", -1))
+                        .directory(directory.toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start()
+                        .waitFor();
+        assertThat(status).as("%s: %s", command, Files.readString(log)).isZero();
+    }
+
+    void stop() throws InterruptedException {
+        process.destroyForcibly().waitFor();
+    }
+}
