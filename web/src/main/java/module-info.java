@@ -6,6 +6,8 @@ module safekit.web {
     requires static org.jspecify;
     requires io.prometheus.metrics.model;
     requires io.prometheus.writer.text;
+    requires org.bouncycastle.pkix;
+    requires org.bouncycastle.provider;
     requires safekit.api;
     requires safekit.core;
     requires tools.jackson.jr.ob;

@@ -8,6 +8,7 @@ import safekit.node.admin.web.account.AccountHandlers;
 import safekit.node.admin.web.account.Accounts;
 import safekit.node.admin.web.account.Peers;
 import safekit.node.admin.web.account.SharedEntries;
+import safekit.node.admin.web.certificate.Certificates;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterMembers;
 import safekit.node.local.Answer;
@@ -17,6 +18,7 @@ import safekit.node.problem.ProblemBoard;
 final class WebParts implements AutoCloseable {
     private final SharedEntries entries;
     private final Accounts accounts;
+    private final Certificates certificates;
 
     /**
      * Registers the handlers; nothing runs in the background before {@link #start}.
@@ -29,6 +31,8 @@ final class WebParts implements AutoCloseable {
                 new SharedEntries(
                         services.home(), new Peers.Linked(services.cluster(), members, query));
         accounts = new Accounts(services.home(), entries);
+        certificates = new Certificates(services.home(), services.cluster(), entries);
+        certificates.register(handlers);
         entries.register(handlers);
         new AccountHandlers(accounts, entries).register(handlers);
     }
@@ -36,11 +40,13 @@ final class WebParts implements AutoCloseable {
     void start(ProblemBoard board) {
         entries.start();
         accounts.start(board);
+        certificates.start(board);
     }
 
     /** Called when a cluster is applied, or with null when it is removed. */
     void clusterChanged(@Nullable Cluster applied) {
         entries.clusterChanged(applied);
+        certificates.refresh();
     }
 
     /** Called when a node may have come online or gone offline. Does not block. */
@@ -50,6 +56,7 @@ final class WebParts implements AutoCloseable {
 
     @Override
     public void close() {
+        certificates.close();
         entries.close();
     }
 }
