@@ -14,11 +14,6 @@ final class Commands {
     /** Commands of SafeKit 8 that this version lacks. They get a message of their own. */
     private static final List<String> UNAVAILABLE =
             List.of(
-                    "boot webon",
-                    "boot weboff",
-                    "boot webstatus",
-                    "webserver",
-                    "webservercfg",
                     "notification",
                     "uninstall",
                     "safeagent",

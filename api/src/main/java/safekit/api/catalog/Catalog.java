@@ -24,6 +24,7 @@ public final class Catalog {
         add(ModuleFileOperations.SUBJECT);
         add(DeliveryOperations.SUBJECT);
         add(ClusterOperations.SUBJECT);
+        add(WebOperations.SUBJECT);
         add(CertificateOperations.SUBJECT);
         add(ReplicationOperations.SUBJECT);
         add(QuarantineOperations.SUBJECT);

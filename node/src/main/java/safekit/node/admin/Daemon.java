@@ -71,6 +71,7 @@ import safekit.node.problem.ProblemBoard;
 import safekit.node.setup.ModuleKey;
 import safekit.node.store.Incarnations;
 import safekit.node.web.ModuleSight;
+import safekit.node.web.WebRoute;
 
 /** Connects all parts of safeadmin, for one installation. */
 final class Daemon implements AutoCloseable {
@@ -270,6 +271,10 @@ final class Daemon implements AutoCloseable {
     /** What the public pages may show of this node. */
     ModuleSight sight() {
         return sight;
+    }
+
+    WebRoute webRoute() {
+        return web.route();
     }
 
     /**

@@ -16,7 +16,6 @@ import safekit.node.setup.ModuleSetup;
 import safekit.node.store.SqliteLibrary;
 import safekit.node.systemd.ServiceManager;
 import safekit.node.web.PublicPages;
-import safekit.node.web.WebRoute;
 
 /**
  * The program safeadmin. It stays in the foreground; its arguments are SAFE and SAFEVAR. SIGTERM
@@ -68,8 +67,7 @@ public final class Main {
         FirewallRepair.start(home);
         Path htdocs = home.safe().resolve("web/htdocs");
         PublicPages pages =
-                PublicPages.open(
-                        PublicPages.PORT, htdocs, daemon.sight(), () -> WebRoute.NOT_SET_UP);
+                PublicPages.open(PublicPages.PORT, htdocs, daemon.sight(), daemon::webRoute);
         ServiceManager systemd = ServiceManager.ofThisProcess();
         Runtime.getRuntime()
                 .addShutdownHook(

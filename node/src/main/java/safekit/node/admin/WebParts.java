@@ -9,16 +9,24 @@ import safekit.node.admin.web.account.Accounts;
 import safekit.node.admin.web.account.Peers;
 import safekit.node.admin.web.account.SharedEntries;
 import safekit.node.admin.web.certificate.Certificates;
+import safekit.node.admin.web.service.WebPresence;
+import safekit.node.admin.web.service.WebService;
+import safekit.node.admin.web.service.WebServiceHandlers;
+import safekit.node.admin.web.service.WebSettingsSource;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterMembers;
 import safekit.node.local.Answer;
 import safekit.node.problem.ProblemBoard;
+import safekit.node.web.WebRoute;
 
 /** Connects the parts of safeadmin that serve the web service. */
 final class WebParts implements AutoCloseable {
     private final SharedEntries entries;
     private final Accounts accounts;
     private final Certificates certificates;
+    private final WebPresence presence = new WebPresence();
+    private final WebSettingsSource settings;
+    private final WebService service;
 
     /**
      * Registers the handlers; nothing runs in the background before {@link #start}.
@@ -32,6 +40,10 @@ final class WebParts implements AutoCloseable {
                         services.home(), new Peers.Linked(services.cluster(), members, query));
         accounts = new Accounts(services.home(), entries);
         certificates = new Certificates(services.home(), services.cluster(), entries);
+        settings =
+                new WebSettingsSource(services.home(), services.cluster(), accounts, certificates);
+        service = new WebService(services.home(), settings, presence);
+        new WebServiceHandlers(service, accounts, entries, certificates).register(handlers);
         certificates.register(handlers);
         entries.register(handlers);
         new AccountHandlers(accounts, entries).register(handlers);
@@ -41,6 +53,11 @@ final class WebParts implements AutoCloseable {
         entries.start();
         accounts.start(board);
         certificates.start(board);
+        service.start(board);
+    }
+
+    WebRoute route() {
+        return service.route();
     }
 
     /** Called when a cluster is applied, or with null when it is removed. */
@@ -56,6 +73,7 @@ final class WebParts implements AutoCloseable {
 
     @Override
     public void close() {
+        service.close();
         certificates.close();
         entries.close();
     }

@@ -92,8 +92,8 @@ final class WebEntrance implements HttpHandler, AutoCloseable {
                 api
                         ? """
                         {"type":"about:blank","title":"Service Unavailable","status":503,\
-                        "code":"UNREACHABLE","detail":"%1$s","correction":"%2$s: %3$s",\
-                        "command":"%3$s"}
+                        "detail":"%1$s","instance":"/api","code":"UNREACHABLE","cause":"",\
+                        "correction":"%2$s: %3$s","commands":["%3$s"],"job":null}
                         """
                         : """
                         <!doctype html>

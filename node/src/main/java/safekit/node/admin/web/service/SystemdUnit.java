@@ -1,0 +1,84 @@
+package safekit.node.admin.web.service;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The web service as a unit of systemd, which starts it at boot and restarts it after a crash.
+ *
+ * @param systemctl the program to run
+ */
+record SystemdUnit(String systemctl) implements ServiceControl {
+    static final String NAME = "safewebserver.service";
+    private static final String TIMEOUT_SECONDS = "60";
+
+    @Override
+    public State state() throws IOException {
+        return switch (property("ActiveState")) {
+            case "active" -> State.RUNNING;
+            case "activating", "failed" -> State.CRASHED;
+            default -> State.STOPPED;
+        };
+    }
+
+    @Override
+    public void start() throws IOException {
+        run("start");
+    }
+
+    @Override
+    public void stop() throws IOException {
+        run("stop");
+        // A process that had to be killed leaves the unit failed, which would count as a crash.
+        if (state() == State.CRASHED) {
+            run("reset-failed");
+        }
+    }
+
+    @Override
+    public boolean startsAtBoot() throws IOException {
+        return property("UnitFileState").equals("enabled");
+    }
+
+    @Override
+    public void setStartsAtBoot(boolean on) throws IOException {
+        run(on ? "enable" : "disable");
+    }
+
+    @Override
+    public String logCommand() {
+        return "journalctl -u safewebserver -n 30";
+    }
+
+    /** The last line, because warnings may precede it. */
+    private String property(String name) throws IOException {
+        String output = run("show", "--value", "--property=" + name);
+        return output.substring(output.lastIndexOf('\n') + 1);
+    }
+
+    private String run(String... arguments) throws IOException {
+        var command = new ArrayList<>(List.of("timeout", TIMEOUT_SECONDS, systemctl));
+        command.addAll(List.of(arguments));
+        command.add(NAME);
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        process.getOutputStream().close();
+        try (var stream = process.getInputStream()) {
+            String output = new String(stream.readAllBytes(), StandardCharsets.UTF_8).strip();
+            if (process.waitFor() != 0) {
+                throw new IOException(
+                        "systemctl %s %s failed: %s"
+                                .formatted(
+                                        arguments[0],
+                                        NAME,
+                                        output.isEmpty() ? "systemd does not answer" : output));
+            }
+            return output;
+        } catch (InterruptedException ended) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while waiting for systemctl");
+        }
+    }
+}

@@ -1,0 +1,284 @@
+package safekit.node.admin.web.service;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
+import safekit.api.Problem;
+import safekit.api.web.WebServiceStatus;
+import safekit.api.web.WebSettings;
+import safekit.api.web.WebSettings.Transport;
+import safekit.core.status.Matter;
+import safekit.core.status.ReportedProblem;
+import safekit.node.admin.supervision.BootMark;
+import safekit.node.admin.web.service.ServiceControl.State;
+import safekit.node.admin.web.service.WebPresence.Announcement;
+import safekit.node.disk.DurableFile;
+import safekit.node.home.Home;
+import safekit.node.local.Reporter;
+import safekit.node.problem.ProblemBoard;
+import safekit.node.web.WebRoute;
+
+/**
+ * Starts and stops the web service on this node. Its thread starts the service when the node
+ * becomes set up, and reports a problem if the service should run but does not listen. Thread-safe.
+ */
+public final class WebService implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(WebService.class.getName());
+    private static final String PROBLEM_KEY = "the web service";
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
+
+    /** The service has a low priority, so it starts slowly on a busy machine. */
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
+
+    /** The service may still correct an error that it has reported before a start. */
+    private static final Duration FAILURE_TIMEOUT = Duration.ofSeconds(5);
+
+    private final WebSettingsSource source;
+    private final WebPresence presence;
+    private final ServiceControl control;
+    private final Semaphore changed = new Semaphore(0);
+
+    /** Exists while the node is set up. The unit depends on it, and firewallcfg reads the port. */
+    private final Path configured;
+
+    /** Set if the service was stopped during this boot. */
+    private final BootMark stopped;
+
+    /** The settings at the last check; null while the node is not set up. */
+    private volatile @Nullable WebSettings settings;
+
+    // Guarded by this.
+    private ProblemBoard board = new ProblemBoard();
+    private long lastInOrder = System.nanoTime();
+    private @Nullable String lastError;
+    private boolean closed;
+
+    public WebService(Home home, WebSettingsSource source, WebPresence presence) {
+        this.source = source;
+        this.presence = presence;
+        control = ServiceControl.of(home);
+        Path directory = ServiceControl.stateDirectory(home);
+        configured = directory.resolve("configured");
+        stopped = new BootMark(directory.resolve("stopped"));
+    }
+
+    /** Begins to watch the service. */
+    public synchronized void start(ProblemBoard problems) {
+        board = problems;
+        source.addListener(changed::release);
+        Thread.ofPlatform().name("web service").daemon().start(this::watch);
+    }
+
+    private void watch() {
+        try {
+            while (check()) {
+                boolean _ = changed.tryAcquire(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                changed.drainPermits();
+            }
+        } catch (InterruptedException ended) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns false when this object is closed. */
+    private synchronized boolean check() {
+        if (closed) {
+            return false;
+        }
+        try {
+            if (refreshSettings() != null) {
+                control.supervise();
+            }
+            report(status().cause());
+            lastError = null;
+        } catch (IOException e) {
+            if (!e.toString().equals(lastError)) {
+                LOG.log(System.Logger.Level.ERROR, "the web service cannot be managed: {0}", e);
+            }
+            lastError = e.toString();
+            report(lastError);
+        }
+        return true;
+    }
+
+    /** Returns null if the node is not set up. Starts the service if it has just become so. */
+    private synchronized @Nullable WebSettings refreshSettings() throws IOException {
+        WebSettings current = source.isSetUp() ? source.poll() : null;
+        settings = current;
+        if (current == null) {
+            Files.deleteIfExists(configured);
+            return null;
+        }
+        String port = current.httpsPort() + "\n";
+        if (!Files.exists(configured)) {
+            boolean starts = stopped.isNewBoot() && control.startsAtBoot();
+            DurableFile.write(configured, port);
+            if (starts) {
+                control.start();
+            }
+        } else if (!Files.readString(configured).equals(port)) {
+            DurableFile.write(configured, port);
+        }
+        return current;
+    }
+
+    private synchronized void report(@Nullable String cause) {
+        if (cause == null) {
+            lastInOrder = System.nanoTime();
+            board.clear(PROBLEM_KEY);
+        } else if (System.nanoTime() - lastInOrder > START_TIMEOUT.toNanos()) {
+            var matter =
+                    new Matter(
+                            Matter.Level.ATTENTION,
+                            "",
+                            "The web service on " + ReportedProblem.NODE + " is not listening",
+                            "Modules are not affected. Cause: " + cause,
+                            List.of(
+                                    new Matter.Step("", "", control.logCommand()),
+                                    new Matter.Step("", "", "safekit webserver restart")));
+            board.raise(PROBLEM_KEY, new ReportedProblem(matter, ReportedProblem.Impact.NONE));
+        }
+    }
+
+    /** What port 9010 does with requests for the web service. Does not block. */
+    public WebRoute route() {
+        WebSettings current = settings;
+        if (current == null) {
+            return WebRoute.NOT_SET_UP;
+        }
+        Announcement found = presence.find(current);
+        if (found == null || found.failure() != null) {
+            return WebRoute.NOT_RUNNING;
+        }
+        String token = found.relayToken();
+        return token == null
+                ? new WebRoute.Redirect(found.port(), current.hostNames())
+                : new WebRoute.Relay(found.port(), token);
+    }
+
+    WebServiceStatus status() throws IOException {
+        if (!source.isSetUp()) {
+            return new WebServiceStatus(WebServiceStatus.State.NOT_SET_UP, null, null, null);
+        }
+        WebSettings current = source.current();
+        if (presence.isListening(current)) {
+            return new WebServiceStatus(
+                    WebServiceStatus.State.RUNNING, source.url(current), null, null);
+        }
+        State state = control.state();
+        return state == State.STOPPED
+                ? new WebServiceStatus(WebServiceStatus.State.STOPPED, null, null, null)
+                : new WebServiceStatus(
+                        WebServiceStatus.State.NOT_LISTENING, null, null, cause(current, state));
+    }
+
+    private String cause(WebSettings current, State state) {
+        if (current.obstacle() != null) {
+            return current.obstacle();
+        }
+        Announcement found = presence.find(current);
+        if (found != null && found.failure() != null) {
+            return found.failure();
+        }
+        return state == State.RUNNING
+                ? "its process is still starting, or cannot connect to safeadmin"
+                : "its process has ended";
+    }
+
+    /** Starts the service unless it runs, and waits until it listens. */
+    public void ensureRunning(Reporter reporter) throws IOException, CommandFailed {
+        launch(reporter, false);
+    }
+
+    /** Leaves a running service alone if the new one could not listen. */
+    void restart(Reporter reporter) throws IOException, CommandFailed {
+        launch(reporter, true);
+    }
+
+    private void launch(Reporter reporter, boolean restart) throws IOException, CommandFailed {
+        WebSettings current;
+        synchronized (this) {
+            current = usableSettings();
+            if (restart) {
+                control.stop();
+                presence.clear();
+            }
+            if (!presence.isListening(current)) {
+                reporter.step("Starting the web service");
+            }
+            Files.deleteIfExists(stopped.file());
+            control.start();
+        }
+        try {
+            awaitListening(current);
+        } catch (InterruptedException ended) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while the web service was starting");
+        }
+        report(null);
+    }
+
+    private synchronized WebSettings usableSettings() throws IOException, CommandFailed {
+        if (closed) {
+            throw new CommandFailed(Problem.Code.BUSY, "safeadmin is shutting down");
+        }
+        WebSettings current = refreshSettings();
+        if (current == null) {
+            throw new CommandFailed(Problem.Code.CONFLICT, "the web service is not set up")
+                    .advise("set it up with %s", "safekit webservercfg");
+        }
+        if (current.transport() == Transport.NONE) {
+            throw new CommandFailed(Problem.Code.CONFLICT, "the web service cannot start")
+                    .because(Objects.requireNonNullElse(current.obstacle(), ""));
+        }
+        return current;
+    }
+
+    private void awaitListening(WebSettings current)
+            throws IOException, CommandFailed, InterruptedException {
+        long begin = System.nanoTime();
+        while (!presence.awaitListening(current, Duration.ofSeconds(1))) {
+            State state = control.state();
+            Duration timeout = presence.find(current) == null ? START_TIMEOUT : FAILURE_TIMEOUT;
+            if (state != State.RUNNING || System.nanoTime() - begin > timeout.toNanos()) {
+                throw new CommandFailed(Problem.Code.FAILED, "the web service did not start")
+                        .because(cause(current, state))
+                        .advise("see its log with %s", control.logCommand());
+            }
+        }
+    }
+
+    synchronized void stop() throws IOException {
+        stopped.set();
+        control.stop();
+        presence.clear();
+        report(null);
+    }
+
+    boolean startsAtBoot() throws IOException {
+        return control.startsAtBoot();
+    }
+
+    synchronized void setStartsAtBoot(boolean on) throws IOException {
+        control.setStartsAtBoot(on);
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        changed.release();
+        try {
+            control.release();
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.ERROR, "the web service was not stopped: {0}", e);
+        }
+    }
+}
