@@ -11,13 +11,13 @@ import com.unboundid.ldap.sdk.ResultCode;
 import com.unboundid.ldap.sdk.SearchRequest;
 import com.unboundid.ldap.sdk.SearchResultEntry;
 import com.unboundid.ldap.sdk.SearchScope;
-import com.unboundid.util.ssl.HostNameSSLSocketVerifier;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import javax.net.SocketFactory;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
@@ -67,15 +67,16 @@ public final class LdapLogin {
         }
         LdapSettings settings = LdapSettings.of(config);
         boolean tls = settings.servers().getFirst().getScheme().equalsIgnoreCase("ldaps");
-        SocketFactory sockets =
-                tls
-                        ? TrustedAuthorities.context(authorities).getSocketFactory()
-                        : SocketFactory.getDefault();
+        SSLContext context = tls ? TrustedAuthorities.context(authorities) : null;
         List<String> failures = new ArrayList<>();
         for (LDAPURL server : settings.servers()) {
             String host = Objects.requireNonNull(server.getHost());
+            SocketFactory sockets =
+                    context == null
+                            ? SocketFactory.getDefault()
+                            : new LdapsSockets(context, host, TIMEOUT_MILLIS);
             try (LDAPConnection connection =
-                    new LDAPConnection(sockets, options(), host, server.getPort())) {
+                    new LDAPConnection(sockets, options(tls), host, server.getPort())) {
                 return new LdapLogin(settings, connection).logIn(user, password);
             } catch (LDAPException e) {
                 failures.add(host + ":" + server.getPort() + ": " + describe(e));
@@ -88,14 +89,14 @@ public final class LdapLogin {
                                 + (tls ? "; " + TrustedAuthorities.ADVICE : ""));
     }
 
-    private static LDAPConnectionOptions options() {
+    private static LDAPConnectionOptions options(boolean tls) {
         LDAPConnectionOptions options = new LDAPConnectionOptions();
         options.setUseSynchronousMode(true);
-        options.setConnectTimeoutMillis(TIMEOUT_MILLIS);
+        // With TLS, the shorter timeouts of LdapsSockets apply first.
+        options.setConnectTimeoutMillis(tls ? 3 * TIMEOUT_MILLIS : TIMEOUT_MILLIS);
         options.setResponseTimeoutMillis(TIMEOUT_MILLIS);
         options.setMaxMessageSize(MAX_MESSAGE_BYTES);
         options.setFollowReferrals(false);
-        options.setSSLSocketVerifier(new HostNameSSLSocketVerifier(true));
         return options;
     }
 
@@ -109,10 +110,10 @@ public final class LdapLogin {
             throws LDAPException, CommandFailed {
         bindAsSearchAccount();
         SearchResultEntry entry = find(user);
-        if (entry == null || !hasPassword(entry, password)) {
+        String name = entry == null ? null : storedName(entry, user);
+        if (entry == null || name == null || !hasPassword(entry, password)) {
             return null;
         }
-        String name = storedName(entry, user);
         return new Account(name, settings.groups().isEmpty() ? Role.ADMIN : roleOf(entry, name));
     }
 
@@ -184,14 +185,19 @@ public final class LdapLogin {
         }
     }
 
-    /** The directory ignores case; logs use its spelling, so that each user has one name. */
-    private String storedName(SearchResultEntry entry, String typed) {
-        for (String stored : values(entry, settings.nameAttribute())) {
+    /**
+     * The directory's spelling of the name; null if the typed name differs in more than case.
+     * Directories also match look-alike characters, with which guessing would evade the throttle.
+     */
+    private @Nullable String storedName(SearchResultEntry entry, String typed) {
+        List<String> names = values(entry, settings.nameAttribute());
+        for (String stored : names) {
             if (stored.equalsIgnoreCase(typed) && ExternalText.isUserName(stored)) {
                 return stored;
             }
         }
-        return typed;
+        // The search account may be allowed to search the attribute, but not to read it.
+        return names.isEmpty() ? typed : null;
     }
 
     private Role roleOf(SearchResultEntry entry, String name) throws LDAPException, CommandFailed {

@@ -135,7 +135,8 @@ class LdapLoginTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"nobody", "twin", "ali*", "alice)(sn=x", "\\61lice", "alice\n", ""})
+    @ValueSource(
+            strings = {"nobody", "twin", "ａlice", "ali*", "alice)(sn=x", "\\61lice", "alice\n", ""})
     void aNameMustMatchExactlyOneEntryLiterally(String user) throws Exception {
         assertThat(check(user, "right")).isNull();
     }
@@ -180,7 +181,7 @@ class LdapLoginTest {
         try {
             defines.put("searchurl", "ldaps://localhost:" + other.tlsPort + SEARCH);
             authorities = elsewhere.resolve("server.crt");
-            assertThat(failure("alice")).hasMessageContaining("Hostname verification failed");
+            assertThat(failure("alice")).hasMessageContaining("matching localhost");
         } finally {
             other.stop();
         }
