@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import safekit.api.Operation;
 import safekit.api.Operation.Trait;
+import safekit.api.Parameter;
 import safekit.api.catalog.InitOperations;
 import safekit.core.base.ModuleState;
 import safekit.core.local.LocalMessage.Request;
@@ -131,7 +132,12 @@ public final class Main {
         if (operation.name().startsWith("upgrade ") && operation.is(Trait.CLIENT_SIDE)) {
             return upgrade(socket, words);
         }
-        words.add("text=" + String.join(" ", arguments));
+        var secrets = new Secrets(operation);
+        Parameter<?> password = secrets.missing(words);
+        if (password != null) {
+            words.add(password.key() + "=" + secrets.ask(password, Terminal.isInput(), System.in));
+        }
+        words.add("text=" + secrets.mask(arguments));
         words.add("pid=" + ProcessHandle.current().pid());
         boolean json = words.contains("output=json");
         if (operation.name().equals(InitOperations.INIT.name())

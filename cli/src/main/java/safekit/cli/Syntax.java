@@ -139,9 +139,14 @@ final class Syntax {
         for (Parameter<?> each : parameters) {
             (each.label().startsWith("-- ") ? last : text)
                     .append(' ')
-                    .append(each.isRequired() ? written(each) : "[" + written(each) + "]");
+                    .append(mustBeTyped(each) ? written(each) : "[" + written(each) + "]");
         }
         return text.append(last).toString();
+    }
+
+    /** Whether the command line must have this parameter. A password can be prompted for. */
+    static boolean mustBeTyped(Parameter<?> parameter) {
+        return parameter.isRequired() && parameter.type() != Parameter.Type.SECRET;
     }
 
     /** A parameter with the label of its value, as in {@code -m AM}. */

@@ -19,6 +19,11 @@ record Terminal(boolean canRedraw, boolean canShowProgress, boolean hasColor) {
         return of(System.getProperty("safekit.terminals", ""), System.getenv());
     }
 
+    /** Whether standard input is a terminal. */
+    static boolean isInput() {
+        return System.getProperty("safekit.terminals", "").contains("0");
+    }
+
     /**
      * @param descriptors the digits of the file descriptors that are terminals, such as {@code 12}
      */

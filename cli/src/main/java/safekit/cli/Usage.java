@@ -24,10 +24,12 @@ import safekit.api.Parameter;
 final class Usage {
     private final Operation<?> operation;
     private final Syntax syntax;
+    private final Secrets secrets;
 
     Usage(Operation<?> operation) {
         this.operation = operation;
         this.syntax = new Syntax(operation);
+        this.secrets = new Secrets(operation);
     }
 
     /**
@@ -60,8 +62,9 @@ final class Usage {
     }
 
     /**
-     * Moves {@code -o} and {@code --watch} to {@code values} and returns the other arguments.
-     * commons-cli must not know these options: it would refuse {@code -argregex -oPort=22}.
+     * Moves {@code -o}, {@code --watch} and passwords to {@code values} and returns the other
+     * arguments. commons-cli must not know these options: it would refuse {@code -argregex
+     * -oPort=22}, and a password that begins with a dash.
      */
     private List<String> extractAddedOptions(List<String> arguments, Map<String, String> values)
             throws UsageError {
@@ -88,9 +91,11 @@ final class Usage {
     }
 
     private @Nullable Parameter<?> addedOption(String name) {
-        for (Parameter<?> each : syntax.addedOptions()) {
-            if (each.option().equals(name)) {
-                return each;
+        for (List<Parameter<?>> options : List.of(syntax.addedOptions(), secrets.options())) {
+            for (Parameter<?> each : options) {
+                if (each.option().equals(name)) {
+                    return each;
+                }
             }
         }
         return null;
@@ -116,7 +121,7 @@ final class Usage {
                 values.put(option.key(), value(parsed, option));
             } else if (module != null && option.key().equals(Common.MODULE.key())) {
                 values.put(option.key(), module);
-            } else if (option.isRequired()) {
+            } else if (Syntax.mustBeTyped(option)) {
                 throw wrong("it needs " + Syntax.written(option));
             }
         }
@@ -180,6 +185,10 @@ final class Usage {
         List<Parameter<?>> open = new ArrayList<>(syntax.words());
         for (String word : given) {
             int index = indexOfTaker(open, word);
+            if (index < 0 && !secrets.options().isEmpty()) {
+                throw wrong(
+                        "a word is not expected here (not shown, because it may be a password)");
+            }
             if (index < 0) {
                 throw wrong("'" + word + "' is not expected here");
             }
@@ -263,7 +272,13 @@ final class Usage {
     private void refuse(List<String> unknown) throws UsageError {
         if (!unknown.isEmpty()) {
             String options = unknown.size() == 1 ? "option" : "options";
-            throw wrong("Unknown %s: '%s'".formatted(options, String.join("', '", unknown)));
+            throw wrong(
+                    "Unknown %s: '%s'"
+                            .formatted(
+                                    options,
+                                    String.join(
+                                            "', '",
+                                            unknown.stream().map(secrets::maskUnknown).toList())));
         }
     }
 

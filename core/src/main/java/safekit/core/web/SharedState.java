@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The first entry that a node writes starts a <em>lineage</em>. States of one lineage are merged
  * entry by entry. Of two lineages one replaces the other completely, so a node that joins adds
- * nothing to the cluster's accounts. The merge is commutative, associative and idempotent.
+ * nothing to the cluster's accounts. The result does not depend on which node begins a merge.
  *
  * @param lineage a random identifier; empty as long as nothing was written
  * @param established whether the lineage has become the cluster's own, which makes it win against

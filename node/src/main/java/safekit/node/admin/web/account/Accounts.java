@@ -133,11 +133,25 @@ public final class Accounts {
                 () -> {
                     String current = files.httpd();
                     String text = current == null ? DefineLines.DEFAULT_FILE : current;
-                    String next = DefineLines.with(text, name, value);
-                    WebConfig _ = WebConfig.parse(next);
-                    files.changeHttpd(current, next);
+                    files.changeHttpd(current, withDefine(text, name, value));
                     return true;
                 });
+    }
+
+    private String withDefine(String text, String name, @Nullable String value)
+            throws InvalidLine, CommandFailed {
+        try {
+            String next = DefineLines.with(text, name, value);
+            WebConfig _ = WebConfig.parse(next);
+            return next;
+        } catch (InvalidLine e) {
+            // An error that the file already has is reported with its own line.
+            WebConfig _ = WebConfig.parse(text);
+            Path file = files.directory().resolve(WebConfig.FILE_NAME);
+            throw new CommandFailed(
+                            Code.CONFLICT, "%s cannot be changed in %s".formatted(name, file))
+                    .because(String.valueOf(e.getMessage()));
+        }
     }
 
     /** Makes the edits of the three files shared entries. Fails if one of the files is broken. */
@@ -261,7 +275,7 @@ public final class Accounts {
                 problems.add(
                         problem(
                                 Matter.Level.ATTENTION,
-                                "the web service of {node} refuses logins",
+                                "the web service of {node} refuses logins that depend on a broken file",
                                 broken.problem().message() + ": " + broken.problem().cause() + ".",
                                 new Matter.Step("after fixing the file", "", RESTART)));
             }
