@@ -22,11 +22,14 @@ final class EntryExchange implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(EntryExchange.class.getName());
     private static final String OLDER_VERSION = "is not available in this version";
     private static final long MAX_RETRY_SECONDS = 60;
+    private static final long CLOSE_TIMEOUT_MILLIS = 3000;
 
     private final EntryStore store;
     private final Peers peers;
     private final Runnable changed;
     private final Semaphore wakeUps = new Semaphore(0);
+    private final Thread thread =
+            Thread.ofPlatform().name("web accounts").daemon().unstarted(this::run);
 
     /** The state with which each node has last answered. */
     private final Map<String, SharedState> known = new ConcurrentHashMap<>();
@@ -46,7 +49,7 @@ final class EntryExchange implements AutoCloseable {
     }
 
     void start() {
-        Thread.ofPlatform().name("web accounts").daemon().start(this::run);
+        thread.start();
     }
 
     void wake() {
@@ -89,6 +92,10 @@ final class EntryExchange implements AutoCloseable {
         Members members = peers.members();
         SharedState before = store.state();
         Map<String, String> failures = exchangeWith(members.others(), members);
+        // The first nodes lack what the later ones have answered.
+        List<String> reached =
+                members.others().stream().filter(node -> !failures.containsKey(node)).toList();
+        failures.putAll(exchangeWith(differing(reached), members));
         failures.forEach(
                 (node, reason) ->
                         reporter.warn(
@@ -101,6 +108,12 @@ final class EntryExchange implements AutoCloseable {
             reporter.warn(
                     "The web service was already set up on another node, whose accounts and settings have replaced those of this node. Run the command again.");
         }
+    }
+
+    /** Those of these nodes that are not known to have the state of this node. */
+    private List<String> differing(List<String> nodes) throws IOException {
+        SharedState state = store.state();
+        return nodes.stream().filter(node -> !state.equals(known.get(node))).toList();
     }
 
     /** Returns the reason for each node with which the exchange has failed. */
@@ -186,11 +199,8 @@ final class EntryExchange implements AutoCloseable {
             List<String> online = peers.online();
             known.keySet().retainAll(online);
             older.retainAll(online);
-            SharedState state = store.state();
             List<String> due =
-                    online.stream()
-                            .filter(node -> !older.contains(node) && !state.equals(known.get(node)))
-                            .toList();
+                    differing(online.stream().filter(node -> !older.contains(node)).toList());
             Map<String, String> failures = exchangeWith(due, peers.members());
             failures.forEach(
                     (node, reason) -> {
@@ -212,5 +222,10 @@ final class EntryExchange implements AutoCloseable {
     public void close() {
         closed = true;
         wakeUps.release();
+        try {
+            thread.join(CLOSE_TIMEOUT_MILLIS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }
