@@ -96,6 +96,7 @@ final class Secrets {
      * Prompts twice without echo if standard input is a terminal, and otherwise reads its first
      * line.
      */
+    @SuppressWarnings("SystemConsoleNull") // Since Java 25 it is null again without a terminal.
     String ask(Parameter<?> secret, boolean fromTerminal, InputStream in)
             throws UsageError, IOException {
         if (!fromTerminal) {
