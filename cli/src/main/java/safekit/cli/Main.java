@@ -39,10 +39,14 @@ public final class Main {
 
     /** Runs one command. */
     public static void main(String[] arguments) throws InterruptedException {
+        new SocketWarmUp().start();
         List<String> words = Arrays.asList(arguments);
         Path safe = Path.of(words.get(0));
         Path var = Path.of(words.get(1));
-        System.exit(run(safe, var, words.subList(2, words.size())));
+        int code = run(safe, var, words.subList(2, words.size()));
+        if (code != 0) {
+            System.exit(code); // Slower than returning, because it looks for a logger first.
+        }
     }
 
     private static int run(Path safe, Path var, List<String> typed) throws InterruptedException {
