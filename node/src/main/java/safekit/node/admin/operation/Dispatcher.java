@@ -71,20 +71,25 @@ public final class Dispatcher {
         try {
             Access.check(caller, arguments);
         } catch (CommandFailed refused) {
-            // The log must name the real caller, not one that the refused request claims to be.
-            Arguments<?> plain =
-                    arguments
-                            .with(Common.USER, null)
-                            .with(Common.IDENTITY, null)
-                            .with(Common.PID, null);
-            return audited(
-                    new Call(plain, caller, "/", Map.of(), response),
-                    () -> response.failure(refused));
+            return refuse(caller, arguments, answer, refused);
         }
         if (call.has(Common.NODES) && !call.operation().is(Trait.COORDINATES_NODES)) {
             return forward(call, answer, response);
         }
         return runHere(call, response);
+    }
+
+    /** Answers with the failure, and logs it if the operation is audited. */
+    public int refuse(Caller caller, Arguments<?> arguments, Answer answer, CommandFailed why) {
+        // The log must name the real caller, not one that the refused request claims to be.
+        Arguments<?> plain =
+                arguments
+                        .with(Common.USER, null)
+                        .with(Common.IDENTITY, null)
+                        .with(Common.PID, null);
+        var response = new Response(answer, arguments);
+        return audited(
+                new Call(plain, caller, "/", Map.of(), response), () -> response.failure(why));
     }
 
     private int runHere(Call call, Response response) {

@@ -31,6 +31,10 @@ public enum Workload {
                     "module file list",
                     "processtree list",
                     "quarantine show",
+                    "metrics",
+                    "checkcert",
+                    "webserver status",
+                    "boot webstatus",
                     "rfsdiff");
 
     private static final Set<String> WAITING_QUERIES =

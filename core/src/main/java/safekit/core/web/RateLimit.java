@@ -1,0 +1,40 @@
+package safekit.core.web;
+
+import java.time.Duration;
+
+/**
+ * A token bucket: it allows a burst, and then one event per interval. Times are nanoseconds of a
+ * monotonic clock. Not thread-safe.
+ */
+public final class RateLimit {
+    private final long interval;
+    private final long tolerance;
+
+    /** When the bucket is full again. */
+    private long fullAt;
+
+    public RateLimit(int burst, Duration interval, long now) {
+        this.interval = interval.toNanos();
+        this.tolerance = (burst - 1) * this.interval;
+        this.fullAt = now;
+    }
+
+    /** How long the next event must wait; zero if it is allowed now. */
+    public long delay(long now) {
+        return Math.max(0, fullAt - now - tolerance);
+    }
+
+    /** Counts an event if it is allowed. */
+    public boolean tryTake(long now) {
+        if (delay(now) > 0) {
+            return false;
+        }
+        fullAt = now + Math.max(0, fullAt - now) + interval;
+        return true;
+    }
+
+    /** Takes back an event that was counted. */
+    public void refund() {
+        fullAt -= interval;
+    }
+}

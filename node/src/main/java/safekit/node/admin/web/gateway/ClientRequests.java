@@ -1,0 +1,177 @@
+package safekit.node.admin.web.gateway;
+
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import safekit.api.Access;
+import safekit.api.Arguments;
+import safekit.api.Caller;
+import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.Operation;
+import safekit.api.Operation.Trait;
+import safekit.api.Problem.Code;
+import safekit.api.catalog.Catalog;
+import safekit.api.catalog.EventOperations;
+import safekit.api.web.DataLoss;
+import safekit.api.web.Envelope;
+import safekit.core.local.LocalMessage.Request;
+import safekit.node.admin.link.NodeForwarder;
+import safekit.node.admin.link.NodeNames;
+import safekit.node.admin.operation.Dispatcher;
+import safekit.node.cluster.Cluster;
+import safekit.node.cluster.ClusterCommands;
+import safekit.node.local.Answer;
+
+/**
+ * Checks and runs the operations of the catalog for an authenticated client. Thread-safe.
+ *
+ * @param nodeName the name under which clients know this node, even without a cluster
+ */
+record ClientRequests(
+        Dispatcher dispatcher,
+        ClusterCommands cluster,
+        Supplier<String> nodeName,
+        Authenticator authenticator,
+        Admission admission,
+        IdempotentActions idempotent) {
+
+    int answer(Exchange exchange, Identity identity) throws CommandFailed, InterruptedException {
+        Caller caller = identity.caller(exchange.address());
+        Arguments<?> arguments = null;
+        try {
+            arguments = parse(exchange);
+            Access.check(caller, arguments);
+            arguments.validate();
+            requireAccepted(exchange, arguments);
+            return run(exchange, identity, caller, arguments);
+        } catch (CommandFailed refused) {
+            String command =
+                    arguments == null
+                            ? WebArguments.printable(exchange.operationName())
+                            : arguments.get(Common.COMMAND_LINE);
+            authenticator
+                    .log()
+                    .failure(
+                            "%s (%s) refused: %s"
+                                    .formatted(command, caller.user(), refused.sentence()));
+            Code code = refused.problem().code();
+            if (arguments != null
+                    && arguments.operation().isAudited()
+                    && (code == Code.FORBIDDEN || code == Code.NOT_ACCEPTED)
+                    && authenticator.log().mayAudit()) {
+                return dispatcher.refuse(caller, arguments, exchange.answer(), refused);
+            }
+            throw refused;
+        }
+    }
+
+    private Arguments<?> parse(Exchange exchange) throws CommandFailed {
+        Operation<?> operation = Catalog.find(exchange.operationName());
+        if (operation == null) {
+            throw new CommandFailed(
+                    Code.UNSUPPORTED,
+                    WebArguments.printable(exchange.operationName())
+                            + " is not available in this version");
+        }
+        Arguments<?> arguments = WebArguments.parse(operation, exchange.request().arguments());
+        if (isForwarded(arguments)
+                && NodeForwarder.wantsPlainAnswer(arguments)
+                && isThisNode(arguments.get(Common.NODES))) {
+            arguments = arguments.with(Common.NODES, null);
+        }
+        // Only a plain answer has the check that the other node understands an expected state.
+        if (arguments.has(Common.EXPECTED_STATE)
+                && isForwarded(arguments)
+                && !NodeForwarder.wantsPlainAnswer(arguments)) {
+            throw new CommandFailed(
+                    Code.INVALID_ARGUMENT, "an expected state needs a single node and JSON output");
+        }
+        return arguments.with(Common.COMMAND_LINE, WebArguments.commandLine(arguments));
+    }
+
+    private static boolean isForwarded(Arguments<?> arguments) {
+        return arguments.has(Common.NODES) && !arguments.operation().is(Trait.COORDINATES_NODES);
+    }
+
+    private boolean isThisNode(String name) throws CommandFailed {
+        Cluster current = cluster.current();
+        return current == null
+                ? name.equalsIgnoreCase(nodeName.get())
+                : NodeNames.parse(name, current.config()).equals(List.of(current.ownNode()));
+    }
+
+    /** The node that runs the operation, {@code *} for several, or null for this one. */
+    private @Nullable String target(Arguments<?> arguments) throws CommandFailed {
+        if (!isForwarded(arguments)) {
+            return null;
+        }
+        List<String> nodes =
+                NodeNames.parse(arguments.get(Common.NODES), cluster.required().config());
+        return nodes.size() == 1 ? nodes.getFirst() : "*";
+    }
+
+    private static void requireAccepted(Exchange exchange, Arguments<?> arguments)
+            throws CommandFailed {
+        String loss = DataLoss.of(arguments);
+        String accepted = exchange.envelope(Envelope.ACCEPT);
+        if (loss != null
+                && (accepted == null
+                        || Arrays.stream(accepted.split(",", -1))
+                                .map(String::strip)
+                                .noneMatch(Envelope.DATA_LOSS::equals))) {
+            throw new CommandFailed(
+                            Code.NOT_ACCEPTED,
+                            "%s can lose %s".formatted(arguments.operation().name(), loss))
+                    .advise(
+                            "to run it anyway, accept \""
+                                    + Envelope.DATA_LOSS
+                                    + "\" in the request");
+        }
+    }
+
+    private int run(Exchange exchange, Identity identity, Caller caller, Arguments<?> arguments)
+            throws CommandFailed, InterruptedException {
+        Operation<?> operation = arguments.operation();
+        String target = target(arguments);
+        if (operation.kind() != Operation.Kind.ACTION) {
+            try (var _ = admission.enter(operation, target)) {
+                return operation.kind() == Operation.Kind.STREAM
+                        ? stream(exchange, caller, arguments)
+                        : dispatch(caller, arguments, exchange.answer());
+            }
+        }
+        IdempotentActions.Action action =
+                answer -> {
+                    try (var _ = admission.enter(operation, target)) {
+                        return dispatch(caller, arguments, answer);
+                    }
+                };
+        String key = exchange.envelope(Envelope.IDEMPOTENCY_KEY);
+        return key == null
+                ? action.run(exchange.unabandonable(_ -> {}))
+                : idempotent.run(identity.user(), key, arguments, exchange, action);
+    }
+
+    private int stream(Exchange exchange, Caller caller, Arguments<?> arguments) {
+        exchange.requireWhileRunning(() -> recheck(exchange, arguments));
+        exchange.acceptStream();
+        // An idle event stream would notice only after 30 s that it has ended.
+        return arguments.operation().equals(EventOperations.EVENTS)
+                ? exchange.interruptibly(() -> dispatch(caller, arguments, exchange.answer()))
+                : dispatch(caller, arguments, exchange.answer());
+    }
+
+    private void recheck(Exchange exchange, Arguments<?> arguments)
+            throws IOException, CommandFailed {
+        Access.check(authenticator.identify(exchange, false).caller(exchange.address()), arguments);
+    }
+
+    private int dispatch(Caller caller, Arguments<?> arguments, Answer answer) {
+        return dispatcher.dispatch(
+                caller, new Request(caller.user(), "/", Map.of(), arguments.words()), answer);
+    }
+}

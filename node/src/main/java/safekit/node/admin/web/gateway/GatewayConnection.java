@@ -1,0 +1,212 @@
+package safekit.node.admin.web.gateway;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
+import safekit.core.local.BadLocalMessage;
+import safekit.core.local.LocalCodec;
+import safekit.core.local.LocalDecoder;
+import safekit.core.local.LocalMessage;
+import safekit.core.local.LocalMessage.Exit;
+import safekit.core.local.LocalMessage.Request;
+
+/**
+ * One connection of safewebserver. It answers one request at a time and reads at most one more
+ * ahead, which is also how it notices that the client has gone.
+ */
+final class GatewayConnection {
+    private static final System.Logger LOG = System.getLogger(GatewayConnection.class.getName());
+
+    /** Only a few larger requests are in memory at the same time. */
+    private static final int SMALL_REQUEST_BYTES = 16 << 10;
+
+    private static final int MAX_ELEMENTS = 64;
+
+    /** How long a message may take to arrive or to be read, and a request may wait for its turn. */
+    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(15);
+
+    private static final Duration LARGE_REQUEST_WAIT = Duration.ofSeconds(2);
+
+    /** What all connections have in common. */
+    record Shared(Exchange.Handler handler, Executor workers, Semaphore largeRequests) {}
+
+    private final SocketChannel channel;
+    private final Shared shared;
+    private final Semaphore turn = new Semaphore(1);
+    private volatile @Nullable Exchange current;
+    private volatile @Nullable Long readingSince;
+    private volatile @Nullable Long writingSince;
+
+    GatewayConnection(SocketChannel channel, Shared shared) {
+        this.channel = channel;
+        this.shared = shared;
+    }
+
+    /** Returns when the connection is closed and its last request has ended. */
+    void serve() {
+        try {
+            while (channel.isOpen()) {
+                next();
+            }
+        } catch (IOException | BadLocalMessage e) {
+            LOG.log(System.Logger.Level.DEBUG, "a web connection ended: {0}", e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        close();
+        turn.acquireUninterruptibly();
+    }
+
+    private void next() throws IOException, BadLocalMessage, InterruptedException {
+        ByteBuffer header = read(LocalCodec.HEADER_BYTES);
+        int length = header.getInt(LocalCodec.HEADER_BYTES - Integer.BYTES);
+        var decoder = new LocalDecoder();
+        decoder.add(header);
+        if (decoder.next() != null) { // This also checks the version and the length.
+            throw new IOException("a message without a body");
+        }
+        readingSince = System.nanoTime();
+        if (length <= SMALL_REQUEST_BYTES) {
+            receive(decoder, length, () -> {});
+        } else if (shared.largeRequests()
+                .tryAcquire(LARGE_REQUEST_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+            receive(decoder, length, shared.largeRequests()::release);
+        } else {
+            for (int left = length; left > 0; left -= SMALL_REQUEST_BYTES) {
+                ByteBuffer _ = read(Math.min(left, SMALL_REQUEST_BYTES));
+            }
+            refuse(Admission.busy("large requests"));
+        }
+    }
+
+    /**
+     * @param release is run once, when the request is no longer in memory
+     */
+    private void receive(LocalDecoder decoder, int length, Runnable release)
+            throws IOException, BadLocalMessage, InterruptedException {
+        boolean started = false;
+        try {
+            decoder.add(read(length));
+            if (!(decoder.next() instanceof Request request)) {
+                throw new IOException("a message that is no request");
+            }
+            if (request.arguments().size() + request.environment().size() > MAX_ELEMENTS) {
+                throw new IOException("a request with too many parameters");
+            }
+            start(new Exchange(request, this::send), shared.handler(), release);
+            started = true;
+        } finally {
+            if (!started) {
+                release.run();
+            }
+        }
+    }
+
+    private void refuse(CommandFailed why) throws IOException, InterruptedException {
+        start(unread(), exchange -> exchange.fail(why), () -> {});
+    }
+
+    private Exchange unread() {
+        return new Exchange(Request.of("", "", "output=json"), this::send);
+    }
+
+    private void start(Exchange exchange, Exchange.Handler handler, Runnable release)
+            throws IOException, InterruptedException {
+        readingSince = null;
+        if (!turn.tryAcquire(STALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+            throw new IOException("a request before the answer to the previous one");
+        }
+        current = exchange;
+        try {
+            shared.workers().execute(() -> answer(exchange, handler, release));
+        } catch (RejectedExecutionException | OutOfMemoryError noThread) {
+            turn.release();
+            throw new IOException("no thread can be started", noThread);
+        }
+    }
+
+    private void answer(Exchange exchange, Exchange.Handler handler, Runnable release) {
+        try {
+            send(new Exit(exchange.run(handler) & 0xff));
+        } catch (IOException e) {
+            close();
+        } finally {
+            current = null;
+            release.run();
+            turn.release();
+        }
+    }
+
+    /** Answers BUSY without reading anything. The few bytes fit into any socket buffer. */
+    void turnAway() {
+        Exchange.Handler busy =
+                exchange ->
+                        exchange.fail(
+                                new CommandFailed(
+                                                Code.BUSY, "safeadmin has too many web connections")
+                                        .advise("try again later"));
+        answer(unread(), busy, this::close);
+    }
+
+    private ByteBuffer read(int length) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(length);
+        while (bytes.hasRemaining()) {
+            if (channel.read(bytes) < 0) {
+                throw new EOFException("closed by safewebserver");
+            }
+        }
+        return bytes.flip();
+    }
+
+    private synchronized void send(LocalMessage message) throws IOException {
+        writingSince = System.nanoTime();
+        try {
+            ByteBuffer bytes = LocalCodec.encode(message);
+            while (bytes.hasRemaining()) {
+                channel.write(bytes);
+            }
+        } catch (BadLocalMessage e) {
+            throw new IOException(e.getMessage(), e);
+        } finally {
+            writingSince = null;
+        }
+    }
+
+    /** Closes a stalled connection, and ends a stream whose credential is no longer valid. */
+    void check() {
+        Exchange exchange = current;
+        if (hasStalled(readingSince) || hasStalled(writingSince)) {
+            close();
+        } else if (exchange != null) {
+            exchange.checkCredential();
+        }
+    }
+
+    private static boolean hasStalled(@Nullable Long since) {
+        return since != null && System.nanoTime() - since > STALL_TIMEOUT.toNanos();
+    }
+
+    void close() {
+        try {
+            channel.close();
+        } catch (IOException e) {
+            LOG.log(
+                    System.Logger.Level.DEBUG,
+                    "closing a web connection failed: {0}",
+                    e.getMessage());
+        }
+        Exchange exchange = current;
+        if (exchange != null) {
+            exchange.end();
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package safekit.node.admin.web.gateway;
+
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
+import safekit.node.disk.FileTree;
+import safekit.node.local.SocketGroup;
+
+/** Accepts a bounded number of connections, and closes those that stall. */
+final class GatewaySocket implements AutoCloseable {
+    static final int MAX_CONNECTIONS = 400;
+
+    private static final System.Logger LOG = System.getLogger(GatewaySocket.class.getName());
+    private static final String GROUP = "safekit-web";
+    private static final int MAX_LARGE_REQUESTS = 3;
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration PAUSE_WHEN_FULL = Duration.ofMillis(5);
+
+    private final Path socket;
+    private final ServerSocketChannel listener;
+    private final GatewayConnection.Shared shared;
+    private final Set<GatewayConnection> connections = ConcurrentHashMap.newKeySet();
+
+    /** Handlers block in native code, so they get platform threads. */
+    private final ExecutorService workers =
+            Executors.newCachedThreadPool(
+                    Thread.ofPlatform().name("web request").daemon().factory());
+
+    private GatewaySocket(Path socket, ServerSocketChannel listener, Exchange.Handler handler) {
+        this.socket = socket;
+        this.listener = listener;
+        this.shared =
+                new GatewayConnection.Shared(handler, workers, new Semaphore(MAX_LARGE_REQUESTS));
+    }
+
+    /** Listens for root and the group safekit-web. */
+    static GatewaySocket open(Path socket, Exchange.Handler handler) throws IOException {
+        Path directory = FileTree.parent(socket);
+        Files.createDirectories(directory);
+        // Whoever can write to the directory could replace the socket with a link to any file.
+        if (Files.isSymbolicLink(directory)) {
+            throw new IOException(directory + " is a symbolic link");
+        }
+        Files.setOwner(
+                directory, Files.getOwner(Path.of("/proc/self/task"), LinkOption.NOFOLLOW_LINKS));
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+        Files.deleteIfExists(socket);
+        ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+        try {
+            listener.bind(UnixDomainSocketAddress.of(socket), MAX_CONNECTIONS);
+            SocketGroup.maintain(socket, GROUP, listener::isOpen);
+            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        } catch (IOException e) {
+            listener.close();
+            throw e;
+        }
+        var server = new GatewaySocket(socket, listener, handler);
+        Thread.ofPlatform().name("accept web").daemon().start(server::accept);
+        Thread.ofPlatform().name("check web").daemon().start(server::check);
+        return server;
+    }
+
+    private void accept() {
+        while (listener.isOpen()) {
+            try {
+                begin(listener.accept());
+            } catch (IOException e) {
+                if (listener.isOpen()) {
+                    LOG.log(
+                            System.Logger.Level.WARNING,
+                            "a web connection was not accepted: {0}",
+                            e);
+                    LockSupport.parkNanos(CHECK_INTERVAL.toNanos());
+                }
+            }
+        }
+        connections.forEach(GatewayConnection::close);
+    }
+
+    private void begin(SocketChannel channel) {
+        var connection = new GatewayConnection(channel, shared);
+        if (connections.size() >= MAX_CONNECTIONS) {
+            connection.turnAway();
+            LockSupport.parkNanos(PAUSE_WHEN_FULL.toNanos());
+            return;
+        }
+        connections.add(connection);
+        Thread.ofVirtual()
+                .name("read web")
+                .start(
+                        () -> {
+                            connection.serve();
+                            connections.remove(connection);
+                        });
+    }
+
+    private void check() {
+        while (listener.isOpen()) {
+            LockSupport.parkNanos(CHECK_INTERVAL.toNanos());
+            connections.forEach(GatewayConnection::check);
+        }
+    }
+
+    /** Closes all connections. Actions that have begun continue. */
+    @Override
+    public void close() throws IOException {
+        listener.close();
+        workers.shutdown();
+        connections.forEach(GatewayConnection::close);
+        Files.deleteIfExists(socket);
+    }
+}

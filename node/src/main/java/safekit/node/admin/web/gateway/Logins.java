@@ -1,0 +1,179 @@
+package safekit.node.admin.web.gateway;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import safekit.api.Arguments;
+import safekit.api.CommandFailed;
+import safekit.api.Done;
+import safekit.api.Problem.Code;
+import safekit.api.web.Envelope;
+import safekit.api.web.GatewayOperations;
+import safekit.api.web.OpenIdRedirect;
+import safekit.api.web.SessionInfo;
+import safekit.core.web.LoginThrottle;
+import safekit.core.web.WebConfig;
+import safekit.core.web.WebConfig.Authentication;
+import safekit.node.admin.web.account.Account;
+import safekit.node.admin.web.account.Accounts;
+import safekit.node.admin.web.directory.LdapLogin;
+import safekit.node.admin.web.directory.OpenIdLogin;
+
+/** Begins and ends sessions. Thread-safe. */
+final class Logins {
+    private static final int MAX_NAME_LENGTH = 256;
+    private static final int MAX_PASSWORD_LENGTH = 1024;
+
+    /** A password hash takes a whole CPU. */
+    private static final Admission.Limit HASHES = new Admission.Limit("login", 1, 10);
+
+    private static final Admission.Limit DIRECTORY = new Admission.Limit("directory login", 4, 5);
+
+    private final Authenticator authenticator;
+    private final Accounts accounts;
+    private final Path authorities;
+    private final OpenIdLogin openId;
+    private final Admission admission;
+    private final GatewayLog log;
+    private final LoginThrottle throttle = new LoginThrottle();
+
+    /**
+     * @param authorities the CAs that are trusted for LDAP and OpenID, besides the system's
+     */
+    Logins(Authenticator authenticator, Path authorities, Admission admission) {
+        this.authenticator = authenticator;
+        this.accounts = authenticator.accounts();
+        this.authorities = authorities;
+        this.openId = new OpenIdLogin(accounts, authorities);
+        this.admission = admission;
+        this.log = authenticator.log();
+    }
+
+    /** A login on which the throttle decides. */
+    private record Attempt(String user, String network, String description) {}
+
+    SessionInfo login(Exchange exchange, Arguments<?> arguments)
+            throws IOException, CommandFailed, InterruptedException {
+        WebConfig config = authenticator.config();
+        Authentication method = config.authentication();
+        if (method != Authentication.FILE && method != Authentication.LDAP) {
+            throw new CommandFailed(Code.CONFLICT, "this server does not use passwords")
+                    .because(
+                            method == Authentication.NONE
+                                    ? "it needs no login"
+                                    : "it uses OpenID Connect");
+        }
+        String user = arguments.get(GatewayOperations.NAME);
+        String password = arguments.get(GatewayOperations.PASSWORD);
+        if (user.length() > MAX_NAME_LENGTH || password.length() > MAX_PASSWORD_LENGTH) {
+            throw wrongPassword();
+        }
+        String description =
+                "login of '%s' from %s".formatted(WebArguments.printable(user), exchange.address());
+        var attempt = new Attempt(user, exchange.network(), description);
+        requireAllowed(attempt, false);
+        try (var _ = admission.enter(method == Authentication.FILE ? HASHES : DIRECTORY)) {
+            requireAllowed(attempt, true);
+            // Read first, so that a password that changes meanwhile ends the session.
+            String stamp = method == Authentication.FILE ? accounts.passwordStamp(user) : "";
+            Account account = check(config, attempt, password);
+            if (account == null) {
+                log.failure(description + " failed: wrong user name or password");
+                throw wrongPassword();
+            }
+            synchronized (throttle) {
+                throttle.succeed(user, attempt.network());
+            }
+            return open(exchange, config, account, stamp);
+        }
+    }
+
+    private @Nullable Account check(WebConfig config, Attempt attempt, String password)
+            throws IOException, CommandFailed {
+        try {
+            return config.authentication() == Authentication.FILE
+                    ? accounts.byPassword(attempt.user(), password)
+                    : LdapLogin.check(config, authorities, attempt.user(), password);
+        } catch (CommandFailed failed) {
+            synchronized (throttle) {
+                throttle.refund(attempt.user(), attempt.network());
+            }
+            throw reported(attempt.description(), failed);
+        }
+    }
+
+    private void requireAllowed(Attempt attempt, boolean count) throws CommandFailed {
+        Duration delay;
+        synchronized (throttle) {
+            long now = System.nanoTime();
+            delay =
+                    count
+                            ? throttle.attempt(attempt.user(), attempt.network(), now)
+                            : throttle.delay(attempt.user(), attempt.network(), now);
+        }
+        if (!delay.isZero()) {
+            log.failure(attempt.description() + " refused: too many failed logins");
+            throw new CommandFailed(Code.THROTTLED, "too many failed logins")
+                    .advise("try again in %d s".formatted(delay.toSeconds() + 1));
+        }
+    }
+
+    OpenIdRedirect beginOpenId(Exchange exchange, Arguments<?> arguments)
+            throws IOException, CommandFailed, InterruptedException {
+        WebConfig _ = authenticator.config();
+        try (var _ = admission.enter(DIRECTORY)) {
+            return openId.begin(arguments.get(GatewayOperations.REDIRECT));
+        } catch (CommandFailed failed) {
+            throw reported("OpenID login from " + exchange.address(), failed);
+        }
+    }
+
+    SessionInfo finishOpenId(Exchange exchange, Arguments<?> arguments)
+            throws IOException, CommandFailed, InterruptedException {
+        WebConfig config = authenticator.config();
+        try (var _ = admission.enter(DIRECTORY)) {
+            Account account =
+                    openId.finish(
+                            arguments.get(GatewayOperations.QUERY),
+                            arguments.get(GatewayOperations.BINDING));
+            return open(exchange, config, account, "");
+        } catch (CommandFailed failed) {
+            throw reported("OpenID login from " + exchange.address(), failed);
+        }
+    }
+
+    private CommandFailed reported(String description, CommandFailed failed) {
+        log.failure(description + " failed: " + failed.problem().message());
+        return failed;
+    }
+
+    private SessionInfo open(Exchange exchange, WebConfig config, Account account, String stamp) {
+        Done _ = logout(exchange);
+        String token = authenticator.sessions().open(account, config.authentication(), stamp);
+        log.info(
+                "login of '%s' from %s with the role %s"
+                        .formatted(
+                                WebArguments.printable(account.user()),
+                                exchange.address(),
+                                account.role().title()));
+        return new Identity(account.user(), account.role(), config.sessionMaxAge()).info(token);
+    }
+
+    Done logout(Exchange exchange) {
+        String token = exchange.envelope(Envelope.SESSION);
+        Sessions.Session ended = token == null ? null : authenticator.sessions().close(token);
+        if (ended != null) {
+            log.info(
+                    "logout of '%s' from %s"
+                            .formatted(
+                                    WebArguments.printable(ended.account().user()),
+                                    exchange.address()));
+        }
+        return new Done();
+    }
+
+    private static CommandFailed wrongPassword() {
+        return new CommandFailed(Code.UNAUTHENTICATED, "wrong user name or password");
+    }
+}
