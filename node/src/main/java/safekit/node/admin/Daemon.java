@@ -211,7 +211,7 @@ final class Daemon implements AutoCloseable {
         var probe =
                 new ModuleProbe(supervisor.questions(), conditions, supervisor.settings().sight());
         this.health = new HealthParts(home, cluster, members, probe, handlers, here);
-        this.web = new WebParts(services, members, handlers, here);
+        this.web = new WebParts(services, members, handlers, dispatcher);
         register(services, parts.records());
     }
 

@@ -1,21 +1,23 @@
 package safekit.node.admin;
 
 import org.jspecify.annotations.Nullable;
+import safekit.api.Caller;
 import safekit.node.admin.configure.Services;
 import safekit.node.admin.link.NodeQuery;
+import safekit.node.admin.operation.Dispatcher;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.web.account.AccountHandlers;
 import safekit.node.admin.web.account.Accounts;
 import safekit.node.admin.web.account.Peers;
 import safekit.node.admin.web.account.SharedEntries;
 import safekit.node.admin.web.certificate.Certificates;
+import safekit.node.admin.web.gateway.WebGateway;
 import safekit.node.admin.web.service.WebPresence;
 import safekit.node.admin.web.service.WebService;
 import safekit.node.admin.web.service.WebServiceHandlers;
 import safekit.node.admin.web.service.WebSettingsSource;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterMembers;
-import safekit.node.local.Answer;
 import safekit.node.problem.ProblemBoard;
 import safekit.node.web.WebRoute;
 
@@ -27,14 +29,13 @@ final class WebParts implements AutoCloseable {
     private final WebPresence presence = new WebPresence();
     private final WebSettingsSource settings;
     private final WebService service;
+    private final WebGateway gateway;
 
-    /**
-     * Registers the handlers; nothing runs in the background before {@link #start}.
-     *
-     * @param here runs a command on this node
-     */
-    WebParts(Services services, ClusterMembers members, Handlers handlers, Answer.Handler here) {
-        var query = new NodeQuery(services.home(), services.cluster(), here);
+    /** Registers the handlers; nothing runs in the background before {@link #start}. */
+    WebParts(Services services, ClusterMembers members, Handlers handlers, Dispatcher dispatcher) {
+        var query =
+                new NodeQuery(
+                        services.home(), services.cluster(), dispatcher.entry(Caller.Origin.NODE));
         entries =
                 new SharedEntries(
                         services.home(), new Peers.Linked(services.cluster(), members, query));
@@ -43,6 +44,14 @@ final class WebParts implements AutoCloseable {
         settings =
                 new WebSettingsSource(services.home(), services.cluster(), accounts, certificates);
         service = new WebService(services.home(), settings, presence);
+        gateway =
+                new WebGateway(
+                        services.home(),
+                        services.cluster(),
+                        dispatcher,
+                        accounts,
+                        new WebGateway.Service(settings::current, presence::announce));
+        settings.addListener(gateway::settingsChanged);
         new WebServiceHandlers(service, accounts, entries, certificates).register(handlers);
         certificates.register(handlers);
         entries.register(handlers);
@@ -53,6 +62,7 @@ final class WebParts implements AutoCloseable {
         entries.start();
         accounts.start(board);
         certificates.start(board);
+        gateway.open();
         service.start(board);
     }
 
@@ -73,6 +83,7 @@ final class WebParts implements AutoCloseable {
 
     @Override
     public void close() {
+        gateway.close();
         service.close();
         certificates.close();
         entries.close();
