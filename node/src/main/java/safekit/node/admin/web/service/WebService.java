@@ -89,7 +89,7 @@ public final class WebService implements AutoCloseable {
     }
 
     /** Returns false when this object is closed. */
-    private synchronized boolean check() {
+    synchronized boolean check() {
         if (closed) {
             return false;
         }
