@@ -40,6 +40,7 @@ class FiguresTest {
             assertThat(written.median()).isPositive();
             assertThat(written.slow()).isGreaterThanOrEqualTo(written.median());
             assertThat(written.in()).isPositive();
+            assertThat(written.unsentBytes()).isZero();
 
             assertThat(pair.primary.replication.figures().answered()).isZero();
         }
@@ -50,6 +51,8 @@ class FiguresTest {
         try (var pair = new Pair(Host.Options.RECEIPT)) {
             pair.alone();
             Files.write(pair.primary.directory.resolve("file"), bytes());
+            assertThat(pair.primary.replication.figures())
+                    .isEqualTo(new Figures(0, 0, 0, 0, 0, 0, 0, BYTES));
             assertThat(pair.primary.replication.figures()).isEqualTo(Figures.NONE);
         }
     }

@@ -14,6 +14,7 @@ public final class Catalog {
     static {
         add(MonitoringOperations.SUBJECT);
         add(EventOperations.SUBJECT);
+        add(MetricsOperations.SUBJECT);
         add(ControlOperations.SUBJECT);
         add(JobOperations.SUBJECT);
         add(MaintenanceOperations.SUBJECT);

@@ -94,6 +94,16 @@ public final class HealthWatch {
         failure = reason;
     }
 
+    /** The number of errors that are open after the last check. */
+    public int errorCount() {
+        return errors.size();
+    }
+
+    /** Whether the last check was conclusive and all nodes answered. */
+    public boolean isComplete() {
+        return complete;
+    }
+
     public List<ReportedProblem> problems() {
         var problems = new ArrayList<ReportedProblem>();
         for (CheckResult error : errors) {

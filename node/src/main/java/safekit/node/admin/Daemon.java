@@ -222,6 +222,7 @@ final class Daemon implements AutoCloseable {
         shared.registerMonitoring(handlers, problems);
         shared.registerControl(handlers, maintenance, problems);
         shared.registerData(handlers, problems);
+        shared.registerMetrics(handlers, events.bus(), health, maintenance.drain());
         shared.registerCluster(
                 handlers,
                 topology,

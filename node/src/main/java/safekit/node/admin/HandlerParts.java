@@ -1,6 +1,7 @@
 package safekit.node.admin;
 
 import safekit.node.admin.configure.Services;
+import safekit.node.admin.event.EventBus;
 import safekit.node.admin.handler.cluster.ClusterHandlers;
 import safekit.node.admin.handler.cluster.InitHandlers;
 import safekit.node.admin.handler.cluster.TopologyHandlers;
@@ -19,6 +20,7 @@ import safekit.node.admin.handler.data.AddressHandlers;
 import safekit.node.admin.handler.data.FarmHandlers;
 import safekit.node.admin.handler.data.QuarantineHandlers;
 import safekit.node.admin.handler.monitoring.LogHandlers;
+import safekit.node.admin.handler.monitoring.MetricsHandlers;
 import safekit.node.admin.handler.monitoring.ProcessHandlers;
 import safekit.node.admin.handler.monitoring.StateHandlers;
 import safekit.node.admin.handler.monitoring.StatusHandlers;
@@ -33,9 +35,11 @@ import safekit.node.admin.init.LocalChecks;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.link.LinkListener;
 import safekit.node.admin.link.NodeQuery;
+import safekit.node.admin.maintenance.DrainMark;
 import safekit.node.admin.maintenance.MaintenanceKeeper;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.supervision.BootStarts;
+import safekit.node.admin.supervision.ClusterSight;
 import safekit.node.admin.supervision.Endings;
 import safekit.node.admin.supervision.ModuleStates;
 import safekit.node.admin.supervision.Stops;
@@ -64,9 +68,7 @@ record HandlerParts(
         Modules modules = services.modules();
         Supervisor supervisor = services.supervisor();
         problems.addSource("the command log", records::problems);
-        var current = new CurrentMembers(query::ask);
-        new StatusHandlers(home, modules, services.cluster(), services.nodes(), local, current)
-                .register(handlers);
+        status().register(handlers);
         new StateHandlers(modules, supervisor, states, records, members::refused)
                 .register(handlers);
         new LogHandlers(modules, supervisor, records).register(handlers);
@@ -74,6 +76,22 @@ record HandlerParts(
         new VersionHandlers(modules).register(handlers);
         new UpgradeHandlers(home, local, bootStarts::awaits).register(handlers);
         new ProcessHandlers(home).register(handlers);
+    }
+
+    void registerMetrics(Handlers handlers, EventBus events, HealthParts health, DrainMark drain) {
+        ClusterSight processes = services.supervisor().settings().sight();
+        new MetricsHandlers(status(), processes, events, health.monitor(), drain)
+                .register(handlers);
+    }
+
+    private StatusHandlers status() {
+        return new StatusHandlers(
+                services.home(),
+                services.modules(),
+                services.cluster(),
+                services.nodes(),
+                local,
+                new CurrentMembers(query::ask));
     }
 
     void registerControl(Handlers handlers, MaintenanceKeeper maintenance, ProblemBoard problems) {

@@ -37,6 +37,10 @@ final class HealthParts {
         bypasses = new BypassMonitor(modules, cluster, members, probe, query);
     }
 
+    HealthMonitor monitor() {
+        return monitor;
+    }
+
     void start(ProblemBoard board) {
         monitor.register(board);
         board.addSource("for writes that bypass replication", bypasses);

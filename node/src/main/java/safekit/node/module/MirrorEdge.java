@@ -38,6 +38,7 @@ import safekit.node.heartbeat.StoredRivalKey;
 import safekit.node.module.check.Witnesses;
 import safekit.node.module.replication.Replication;
 import safekit.node.module.report.CopyResources;
+import safekit.node.module.report.FailoverFigures;
 import safekit.node.module.report.RefusedTraffic;
 import safekit.node.module.report.StreamFigures;
 import safekit.node.setup.ModuleSetup;
@@ -60,6 +61,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
     private final PeerHardware hardware;
     private final StreamFigures figures;
     private final CopyResources copy;
+    private final FailoverFigures failovers;
     private final DiskWatch disk;
     private final StoredRivalKey rivalKey;
     private @Nullable Heartbeats heartbeats;
@@ -89,6 +91,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
         hardware = new PeerHardware(setup.home(), sender);
         figures = new StreamFigures(parts.board(), means.replication()::figures);
         copy = new CopyResources(parts.board(), means.replication()::progress);
+        failovers = new FailoverFigures(parts.board());
         disk =
                 new DiskWatch(
                         means.replication().probe(), setup.config().replication(), parts, loop);
@@ -143,6 +146,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
         boolean during = event instanceof Event.TaskEnded || state.passing();
         Mirror.Step step = Mirror.step(state, event);
         boolean begins = step.next().phase() == Phase.STARTING && state.phase() != Phase.STARTING;
+        Phase before = state.phase();
         state = step.next();
         parts.journal().event(during, state.passing());
         if (!step.reason().isEmpty()) {
@@ -151,6 +155,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
         for (Effect effect : step.effects()) {
             execute(effect);
         }
+        failovers.observe(before, state, System.nanoTime());
         rivalKey.inSessionWith(state.sessionPeer());
         parts.windows().show();
         if (begins) {
@@ -256,7 +261,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
     @Override
     public void turned() {
         Objects.requireNonNull(refused).show(System.nanoTime());
-        figures.show(System.nanoTime());
+        figures.show(System.nanoTime(), state.phase());
         means.sync().turned(state, System.currentTimeMillis());
         if (means.sync().due(LocalDateTime.now(ZoneId.systemDefault()))) {
             loop.raise(time -> new Event.SyncDue(time, true));

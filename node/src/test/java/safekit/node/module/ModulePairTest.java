@@ -38,6 +38,7 @@ final class ModulePairTest {
             assertThat(node1.ask("order", "stop", "0", "0", "called by root").code()).isZero();
             assertThat(node1.process.awaitEnd(120_000)).isEqualTo(ModuleProcess.ENDED);
             node2.awaitState("ALONE Ready");
+            assertThat(node2.ask("get", "heart.failovers").text()).isEqualTo("1\n");
             node1.end();
             node2.end();
             assertThat(node1.home.lines())
@@ -78,6 +79,11 @@ final class ModulePairTest {
             node1.end();
             node2.await("Action alone called by heart: no heartbeat");
             node2.awaitState("ALONE Ready");
+            assertThat(node2.ask("get", "heart.failovers").text()).isEqualTo("1\n");
+            String millis = node2.ask("get", "heart.failover_duration").text().strip();
+            assertThat(Long.parseLong(millis))
+                    .as("includes the timeout")
+                    .isBetween(2000L, 120_000L);
             node2.end();
             assertThat(node2.home.lines())
                     .contains(
@@ -109,6 +115,7 @@ final class ModulePairTest {
                             """);
             assertThat(node.ask("state").text().lines().findFirst().orElse(""))
                     .startsWith("state.local                             ALONE Ready       ");
+            assertThat(node.ask("get", "heart.failovers").text()).isEqualTo("0\n");
             assertThat(node.ask("set", "custom.x", "down", "me", "default").code()).isZero();
             node.await("Resource custom.x set to down by me");
             assertThat(node.ask("get", "custom.x").text()).isEqualTo("down\n");

@@ -41,7 +41,9 @@ public final class Meter {
                             rates[3],
                             took.count(),
                             took.quantile(0.5),
-                            took.quantile(0.99));
+                            took.quantile(0.99),
+                            sender.unsentBytes);
+            sender.unsentBytes = 0;
             took.clear();
             return figures;
         } finally {

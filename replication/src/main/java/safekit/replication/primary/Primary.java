@@ -273,6 +273,7 @@ public final class Primary {
         log.fine().written(file.number(), file.generation(), change.offset, change.length);
         one.sequence = sender.begin(false, false);
         if (!sender.forwards()) {
+            sender.unsentBytes += change.length;
             return;
         }
         if (sender.known.has(one.file)) {

@@ -35,6 +35,9 @@ public final class Sender {
     public final RenameWatch moves = new RenameWatch();
     public final KnownFiles known;
 
+    /** Bytes written without a session since the {@link Meter} last read them. Under the lock. */
+    long unsentBytes;
+
     private final TreeAccess tree;
     private final LongSupplier clock;
     private final Traffic traffic;

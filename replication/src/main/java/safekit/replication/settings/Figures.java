@@ -10,6 +10,7 @@ package safekit.replication.settings;
  * @param answered changes that waited for the secondary and were answered
  * @param median microseconds from sending to answering, half of them took at most this
  * @param slow microseconds, 99 of 100 took at most this
+ * @param unsentBytes bytes of the application's writes that were not sent, for lack of a secondary
  */
 public record Figures(
         long replication,
@@ -18,7 +19,8 @@ public record Figures(
         long in,
         long answered,
         long median,
-        long slow) {
+        long slow,
+        long unsentBytes) {
     /** The figures of an interval in which nothing travelled. */
-    public static final Figures NONE = new Figures(0, 0, 0, 0, 0, 0, 0);
+    public static final Figures NONE = new Figures(0, 0, 0, 0, 0, 0, 0, 0);
 }

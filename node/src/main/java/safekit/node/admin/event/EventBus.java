@@ -2,6 +2,8 @@ package safekit.node.admin.event;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.event.Event;
 import safekit.api.job.JobSummary;
 import safekit.node.event.EventBuffer;
+import safekit.node.event.StoreEvents;
 import safekit.node.event.Subscription;
 import safekit.node.store.Dates;
 
@@ -89,6 +92,17 @@ public final class EventBus implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** The last known resources of a module on this node, by name. */
+    public Map<String, String> resources(String module) {
+        var values = new TreeMap<String, String>();
+        for (Event event : buffer.current(StoreEvents.resourcesOf(module))) {
+            if (event.resource() != null && event.value() != null) {
+                values.put(event.resource(), event.value());
+            }
+        }
+        return values;
     }
 
     /** Lets subscribers in, because the states of this node's modules are known now. */

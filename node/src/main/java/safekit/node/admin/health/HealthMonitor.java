@@ -3,10 +3,12 @@ package safekit.node.admin.health;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
@@ -25,7 +27,7 @@ import safekit.node.problem.ProblemBoard;
 /**
  * Repeats the health check in the background and reports its errors to {@code safekit status}. A
  * poll costs only a few stat calls unless {@link HealthWatch} decides that a check is due. Used by
- * the board's thread only.
+ * the board's thread only, except for {@link #lastOutcome}.
  */
 public final class HealthMonitor {
     private static final String SUBJECT = "whether the standby could take over";
@@ -41,6 +43,14 @@ public final class HealthMonitor {
     private final ModuleProbe probe;
     private final HealthChecker checker;
     private final Map<String, HealthWatch> watches = new TreeMap<>();
+    private final Map<String, Outcome> outcomes = new ConcurrentHashMap<>();
+
+    /**
+     * The summary of a check that has finished.
+     *
+     * @param complete whether it was conclusive and all nodes answered
+     */
+    public record Outcome(Instant time, int errors, boolean complete) {}
 
     public HealthMonitor(
             Home home,
@@ -61,10 +71,16 @@ public final class HealthMonitor {
         board.addSource(SUBJECT, () -> poll(board));
     }
 
+    /** The last finished check of a module; null before the first. */
+    public @Nullable Outcome lastOutcome(String module) {
+        return outcomes.get(module);
+    }
+
     private List<ReportedProblem> poll(ProblemBoard board) throws IOException {
         Cluster applied = cluster.current();
         Map<String, Condition> own = applied == null ? Map.of() : probe.lastKnown();
         watches.keySet().retainAll(own.keySet());
+        outcomes.keySet().retainAll(own.keySet());
         var due = new ArrayList<String>();
         for (Map.Entry<String, Condition> module : own.entrySet()) {
             String name = module.getKey();
@@ -95,6 +111,7 @@ public final class HealthMonitor {
         HealthWatch watch = watches.computeIfAbsent(name, HealthWatch::new);
         try {
             watch.finished(checker.check(name, false), now());
+            outcomes.put(name, new Outcome(Instant.now(), watch.errorCount(), watch.isComplete()));
         } catch (IOException | CommandFailed failed) {
             watch.failed(String.valueOf(failed.getMessage()), now());
         }

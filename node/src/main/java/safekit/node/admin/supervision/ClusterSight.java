@@ -178,6 +178,11 @@ public final class ClusterSight {
         return processes.containsKey(module);
     }
 
+    /** Whether the process of the module has stopped answering. */
+    public boolean hangs(String module) {
+        return silent.containsKey(module);
+    }
+
     /** Forgets the process of the module, because it has ended. */
     void ends(String module) {
         processes.remove(module);

@@ -22,8 +22,12 @@ public record LocalModules(Modules modules, ModuleConditions conditions, ModuleC
     /** The modules and the problems of this node, after checking for problems again. */
     public Member asMember(String node) throws IOException {
         conditions.refreshProblems();
-        Map<String, String> pulses =
-                PulseRequests.ask(calls, modules.configured(), conditions::unanswered);
+        return asMember(
+                node, PulseRequests.ask(calls, modules.configured(), conditions::unanswered));
+    }
+
+    /** The same according to these reports of the module processes, without asking anyone. */
+    public Member asMember(String node, Map<String, String> pulses) {
         return new Member(node, "", configured(pulses), conditions.problems(pulses));
     }
 

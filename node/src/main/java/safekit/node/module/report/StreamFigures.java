@@ -3,12 +3,15 @@ package safekit.node.module.report;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import safekit.core.metrics.ModuleMetrics;
+import safekit.core.mirror.Phase;
 import safekit.replication.settings.Figures;
 
 /**
  * Shows every 3 seconds how fast the replication stream was: bandwidths in KB/s, and in {@code
  * rfs.rep_latency} how many microseconds a change waited for the secondary (median/99th
- * percentile). Not thread-safe.
+ * percentile). {@code rfs.unreplicated_bytes} has the bytes written since the nodes were last in
+ * sync, or {@code -} if that is unknown. Not thread-safe.
  */
 public final class StreamFigures {
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -18,6 +21,10 @@ public final class StreamFigures {
     private final Supplier<Optional<Figures>> figures;
     private boolean shown;
     private long shownAt;
+    private long unreplicated;
+
+    /** Whether the nodes have been in sync during this process, so that the sum is complete. */
+    private boolean wasInSync;
 
     /**
      * @param figures gives the figures since the last call; none without replication
@@ -28,21 +35,30 @@ public final class StreamFigures {
     }
 
     /** Updates the resources when 3 seconds have passed. */
-    public void show(long nowNanos) {
+    public void show(long nowNanos, Phase phase) {
+        boolean inSync = phase == Phase.PRIMARY || phase == Phase.SECONDARY;
+        if (inSync) {
+            wasInSync = true;
+            unreplicated = 0;
+        } else if (phase == Phase.RECEIVING) {
+            wasInSync = false;
+        }
         if (shown && nowNanos - shownAt < INTERVAL_NANOS) {
             return;
         }
         shown = true;
         shownAt = nowNanos;
-        figures.get().ifPresent(this::show);
+        figures.get().ifPresent(now -> show(now, inSync));
     }
 
-    private void show(Figures now) {
+    private void show(Figures now, boolean inSync) {
         set("rfs.rep_bandwidth", now.replication());
         set("rfs.rei_bandwidth", now.reintegration());
         set("rfs.netout_bandwidth", now.out());
         set("rfs.netin_bandwidth", now.in());
         board.set("rfs.rep_latency", now.median() + "/" + now.slow(), BY);
+        unreplicated += inSync ? 0 : now.unsentBytes();
+        board.set(ModuleMetrics.UNREPLICATED, wasInSync ? Long.toString(unreplicated) : "-", BY);
     }
 
     private void set(String name, long kilobytesPerSecond) {

@@ -62,6 +62,20 @@ public record StatusHandlers(
         return limited(report(applied, checked), module);
     }
 
+    /**
+     * The status according to what the other nodes last sent, without asking them.
+     *
+     * @param own this node, under any name
+     */
+    StatusReport lastKnown(Member own) throws IOException, CommandFailed {
+        Cluster applied = cluster.current();
+        if (applied == null) {
+            return Judgement.withoutCluster(cluster.isEdited());
+        }
+        String node = applied.ownNode();
+        return report(applied, Map.of(node, new Member(node, "", own.modules(), own.problems())));
+    }
+
     private static StatusReport limited(StatusReport all, @Nullable String module)
             throws CommandFailed {
         if (module == null) {

@@ -1,0 +1,72 @@
+package safekit.node.admin.handler.monitoring;
+
+import java.io.IOException;
+import java.util.Map;
+import safekit.api.CommandFailed;
+import safekit.api.catalog.MetricsOperations;
+import safekit.api.monitoring.NodeMetrics;
+import safekit.core.metrics.Metric;
+import safekit.core.metrics.ModuleMetrics;
+import safekit.core.metrics.Samples;
+import safekit.core.metrics.StatusMetrics;
+import safekit.core.status.Condition;
+import safekit.core.status.Member;
+import safekit.node.admin.event.EventBus;
+import safekit.node.admin.health.HealthMonitor;
+import safekit.node.admin.maintenance.DrainMark;
+import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.supervision.ClusterSight;
+import safekit.node.home.ProductVersion;
+import safekit.node.store.MaintenanceFiles;
+
+/**
+ * Reports this node's metrics from what safeadmin has already received. It asks neither a module
+ * process nor another node, so it also answers while they hang.
+ */
+public record MetricsHandlers(
+        StatusHandlers status,
+        ClusterSight processes,
+        EventBus events,
+        HealthMonitor health,
+        DrainMark drain) {
+
+    public void register(Handlers handlers) {
+        handlers.add(MetricsOperations.METRICS, _ -> metrics());
+    }
+
+    private NodeMetrics metrics() throws IOException, CommandFailed {
+        var samples = new Samples();
+        samples.add(Metric.BUILD_INFO, 1, ProductVersion.running());
+        samples.addFlag(Metric.NODE_DRAINED, drain.isSet());
+        Map<String, String> reports = processes.conditions();
+        Member own = status.local().asMember("", reports);
+        StatusMetrics.collect(status.lastKnown(own), samples);
+        for (Member.ConfiguredModule module : own.modules()) {
+            collect(module, reports.containsKey(module.module()), samples);
+        }
+        return new NodeMetrics(samples.families());
+    }
+
+    private void collect(Member.ConfiguredModule module, boolean hasReported, Samples samples)
+            throws IOException {
+        String name = module.module();
+        Condition condition = module.condition();
+        if (condition != null && condition.end() == Condition.End.RUNS) {
+            boolean hangs = processes.hangs(name);
+            if (hangs || hasReported) {
+                samples.addFlag(Metric.MODULE_RESPONDING, !hangs, name);
+            }
+            condition = hasReported && !hangs ? condition : null;
+        }
+        new ModuleMetrics(name, module.mode(), condition, events.resources(name)).collect(samples);
+        boolean maintenance = new MaintenanceFiles(status.home().module(name)).window().on();
+        samples.addFlag(Metric.MODULE_MAINTENANCE, maintenance, name);
+        HealthMonitor.Outcome check = health.lastOutcome(name);
+        if (check != null) {
+            double ended = (double) check.time().getEpochSecond();
+            samples.add(Metric.HEALTHCHECK_ERRORS, check.errors(), name);
+            samples.addFlag(Metric.HEALTHCHECK_COMPLETE, check.complete(), name);
+            samples.add(Metric.HEALTHCHECK_TIMESTAMP_SECONDS, ended, name);
+        }
+    }
+}
