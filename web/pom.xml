@@ -25,6 +25,12 @@
       <artifactId>safekit-api</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- Needed at run time: the OpenAPI description marks nullable members as optional. -->
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <scope>compile</scope>
+    </dependency>
     <dependency>
       <groupId>org.eclipse.jetty</groupId>
       <artifactId>jetty-server</artifactId>

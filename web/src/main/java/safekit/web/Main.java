@@ -1,0 +1,23 @@
+package safekit.web;
+
+import java.nio.file.Path;
+import safekit.api.web.Envelope;
+import safekit.web.http.Limits;
+import safekit.web.server.Logs;
+import safekit.web.server.WebServer;
+
+/** The entry point of safewebserver. Its arguments are the directories SAFE and SAFEVAR. */
+public final class Main {
+    private Main() {}
+
+    public static void main(String[] arguments) throws InterruptedException {
+        if (arguments.length != 2) {
+            System.err.println("Usage: safewebserver SAFE SAFEVAR");
+            System.exit(2);
+        }
+        Logs.configure();
+        try (var server = new WebServer(Path.of(arguments[1], Envelope.SOCKET), Limits.STANDARD)) {
+            server.run();
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** The client of safeadmin's socket for the web service. */
+package safekit.web.daemon;

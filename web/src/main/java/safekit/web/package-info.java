@@ -1,0 +1,4 @@
+/**
+ * The process safewebserver. It translates HTTP requests for safeadmin, which makes all decisions.
+ */
+package safekit.web;

@@ -1,0 +1,2 @@
+/** Logging in and out, and the few pages that the service has. */
+package safekit.web.page;

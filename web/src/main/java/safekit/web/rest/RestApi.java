@@ -1,0 +1,165 @@
+package safekit.web.rest;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import safekit.api.Operation;
+import safekit.api.Problem.Code;
+import safekit.api.config.ArchivePiece;
+import safekit.api.config.FileContent;
+import safekit.api.web.GatewayOperations;
+import safekit.web.daemon.DaemonCall;
+import safekit.web.daemon.Safeadmin;
+import safekit.web.http.Exchange;
+import safekit.web.http.HttpProblem;
+import safekit.web.http.Json;
+import safekit.web.route.OpenApi;
+import safekit.web.route.Route;
+import safekit.web.route.Routes;
+
+/** Answers the requests below {@link Routes#BASE}. Thread-safe. */
+public final class RestApi {
+    /** A result that is longer is passed on while it arrives. */
+    private static final int BUFFERED_BYTES = 16 << 10;
+
+    private final Safeadmin safeadmin;
+    private final Uploads uploads;
+
+    public RestApi(Safeadmin safeadmin) {
+        this.safeadmin = safeadmin;
+        uploads = new Uploads(safeadmin);
+    }
+
+    /**
+     * @param path the segments that follow {@link Routes#BASE}
+     */
+    public void serve(Exchange exchange, List<String> path) throws HttpProblem, IOException {
+        if (path.equals(List.of("openapi.json"))) {
+            exchange.requireMethod(List.of("GET"));
+            exchange.send(200, Exchange.JSON, OpenApi.json());
+            return;
+        }
+        if (path.equals(List.of("commands"))) {
+            CommandRelay.serve(safeadmin, exchange);
+            return;
+        }
+        boolean prefixed = path.size() > 2 && path.getFirst().equals("nodes");
+        Routes.Match match = match(exchange, prefixed ? path.subList(2, path.size()) : path);
+        Route route = match.route();
+        String node = prefixed ? otherNode(exchange, route.operation(), path.get(1)) : null;
+        try (Uploads.Body body = uploads.open(exchange, route)) {
+            ApiRequest request = ApiRequest.read(exchange, match, node, body.read());
+            switch (route.style()) {
+                case JOB -> Jobs.start(safeadmin, exchange, request, body::close);
+                case JOB_STATUS -> Jobs.show(safeadmin, exchange, request);
+                case EVENTS -> EventStream.serve(safeadmin, exchange, request);
+                case ARCHIVE -> sendArchive(exchange, request);
+                case FILE -> sendFile(exchange, request);
+                case LOG -> sendLog(exchange, request);
+                case RESULT -> sendResult(exchange, request);
+            }
+        }
+    }
+
+    private static Routes.Match match(Exchange exchange, List<String> path) throws HttpProblem {
+        Map<String, Routes.Match> byMethod = Routes.find(path);
+        Routes.Match match = byMethod.get(exchange.method());
+        if (match == null && !byMethod.isEmpty()) {
+            exchange.requireMethod(List.copyOf(byMethod.keySet()));
+        }
+        if (match == null) {
+            throw new HttpProblem(Code.NOT_FOUND, "the API has no such path")
+                    .advise("see /swagger-ui for the list of paths");
+        }
+        return match;
+    }
+
+    /** Null if the name is that of this node. */
+    private static @Nullable String otherNode(
+            Exchange exchange, Operation<?> operation, String name) throws HttpProblem {
+        if (name.equalsIgnoreCase(exchange.settings().node())) {
+            return null;
+        }
+        if (!name.matches("[^*,/:\\[\\]\\s\\p{Cntrl}]+")) {
+            throw HttpProblem.invalid("/nodes must be followed by the name of one node");
+        }
+        // For an operation that coordinates nodes, safeadmin would read the name as a target.
+        if (operation.is(Operation.Trait.COORDINATES_NODES)
+                || operation.is(Operation.Trait.THIS_NODE_ONLY)
+                || operation.equals(GatewayOperations.ME)) {
+            throw HttpProblem.invalid("this request cannot be passed on to another node")
+                    .advise("leave out /nodes/" + name + ", or connect to that node");
+        }
+        return name;
+    }
+
+    private DaemonCall call(Exchange exchange, ApiRequest request) throws HttpProblem {
+        return safeadmin.call(exchange, request.envelope(), request.arguments());
+    }
+
+    private void sendResult(Exchange exchange, ApiRequest request) throws HttpProblem, IOException {
+        try (DaemonCall call = call(exchange, request)) {
+            if (request.route().isLongRunning()) {
+                call.setTimeout(Duration.ofSeconds(Route.MAX_WAIT_SECONDS + 10));
+            }
+            var beginning = new ByteArrayOutputStream();
+            byte[] data = call.nextData();
+            for (; data != null && beginning.size() < BUFFERED_BYTES; data = call.nextData()) {
+                beginning.writeBytes(data);
+            }
+            if (data != null && DaemonCall.isResult(beginning.toByteArray())) {
+                exchange.write(Exchange.JSON, beginning.toByteArray());
+                for (; data != null; data = call.nextData()) {
+                    exchange.write(Exchange.JSON, data);
+                }
+                return;
+            }
+            if (data != null) {
+                beginning.writeBytes(data);
+            }
+            exchange.send(200, Exchange.JSON, call.resultAfter(beginning.toByteArray()));
+        }
+    }
+
+    private void sendLog(Exchange exchange, ApiRequest request) throws HttpProblem, IOException {
+        String type = exchange.negotiate(Exchange.JSON, LogDownload.TEXT, LogDownload.CSV);
+        if (type.equals(Exchange.JSON)) {
+            sendResult(exchange, request);
+        } else {
+            LogDownload.serve(safeadmin, exchange, request, type);
+        }
+    }
+
+    private void sendFile(Exchange exchange, ApiRequest request) throws HttpProblem, IOException {
+        byte[] json;
+        try (DaemonCall call = call(exchange, request)) {
+            json = call.result();
+        }
+        FileContent file = Json.readAnswer(FileContent.class, json);
+        exchange.setHeader("ETag", "\"" + file.signature().replaceAll("\\W", "") + "\"");
+        if (exchange.negotiate(Exchange.JSON, Exchange.BINARY).equals(Exchange.JSON)) {
+            exchange.send(200, Exchange.JSON, json);
+        } else {
+            exchange.setFileName(file.name().substring(file.name().lastIndexOf('/') + 1));
+            exchange.send(200, Exchange.BINARY, file.content());
+        }
+    }
+
+    private void sendArchive(Exchange exchange, ApiRequest request)
+            throws HttpProblem, IOException {
+        try (DaemonCall call = call(exchange, request)) {
+            for (byte[] item = call.nextItem(); item != null; item = call.nextItem()) {
+                ArchivePiece piece = Json.readAnswer(ArchivePiece.class, item);
+                if (!exchange.hasResponded()) {
+                    exchange.setFileName(request.arguments().moduleName() + ".safe");
+                    exchange.setHeader("Content-Length", Long.toString(piece.size()));
+                }
+                exchange.write("application/zip", piece.content());
+                call.setTimeout(exchange.limits().daemonTimeout());
+            }
+        }
+    }
+}

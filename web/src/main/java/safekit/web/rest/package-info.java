@@ -1,0 +1,2 @@
+/** Answers the requests of the REST API. */
+package safekit.web.rest;

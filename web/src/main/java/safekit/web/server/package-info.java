@@ -1,0 +1,2 @@
+/** Runs Jetty with the settings from safeadmin, and checks what is common to all requests. */
+package safekit.web.server;
