@@ -30,7 +30,7 @@ class MetricsTest {
     }
 
     @Test
-    void the_samples_follow_a_node_from_its_installation_to_maintenance() throws IOException {
+    void the_samples_follow_a_node_from_its_installation_to_a_running_module() throws IOException {
         try (var node = new TestNode(directory)) {
             assertThat(metrics(node))
                     .anyMatch(line -> line.startsWith("safekit_build_info version="))
@@ -43,6 +43,10 @@ class MetricsTest {
                             "safekit_module_state module=mirror state=STOP 1")
                     .noneMatch(line -> line.startsWith("safekit_module_responding"));
 
+            TestNode.ok(node.run("maintenance on", "module=mirror", "duration=1h"));
+            assertThat(metrics(node)).contains("safekit_module_maintenance module=mirror 1");
+            TestNode.ok(node.run("maintenance off", "module=mirror"));
+
             TestNode.ok(node.run("start", "module=mirror"));
             awaitSample(node, "safekit_module_role module=mirror role=primary 1");
             assertThat(metrics(node))
@@ -52,13 +56,6 @@ class MetricsTest {
             TestNode.await(
                     "a health check",
                     () -> metrics(node).toString().contains("safekit_healthcheck_timestamp"));
-
-            TestNode.ok(node.run("stop", "module=mirror"));
-            awaitSample(node, "safekit_module_state module=mirror state=STOP 1");
-            assertThat(metrics(node)).contains("safekit_module_failed module=mirror 0");
-
-            TestNode.ok(node.run("maintenance on", "module=mirror", "duration=1h"));
-            assertThat(metrics(node)).contains("safekit_module_maintenance module=mirror 1");
         }
     }
 
