@@ -90,15 +90,23 @@ public final class Memory {
         }
     }
 
+    /** The most resident memory that the process with this main class has ever had. */
+    public static double peak(LabHost host, String mainClass) {
+        return megabytes(procFile(host, "status", mainClass), "VmHWM:");
+    }
+
     private static Sizes sizes(LabHost host, String... words) {
+        String text = procFile(host, "smaps_rollup", words);
+        return new Sizes(megabytes(text, "Rss:"), megabytes(text, "Pss:"));
+    }
+
+    private static String procFile(LabHost host, String name, String... words) {
         List<Long> pids = List.copyOf(host.processes(words).keySet());
         if (pids.size() != 1) {
             throw new AssertionError(
                     "one process expected with " + List.of(words) + ", found " + pids);
         }
-        String text =
-                host.exec("cat", "/proc/" + pids.getFirst() + "/smaps_rollup").orThrow().out();
-        return new Sizes(megabytes(text, "Rss:"), megabytes(text, "Pss:"));
+        return host.exec("cat", "/proc/" + pids.getFirst() + "/" + name).orThrow().out();
     }
 
     private static double megabytes(String rollup, String word) {

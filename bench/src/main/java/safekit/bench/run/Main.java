@@ -23,7 +23,8 @@ public final class Main {
                     new FootprintArea(),
                     new ReplicationArea(),
                     new ResyncArea(),
-                    new SimArea());
+                    new SimArea(),
+                    new WebArea());
     private static final Path RESULTS = Path.of("target/bench");
     private static final String ONLY = "--only=";
     private static final int FAILED = 1;

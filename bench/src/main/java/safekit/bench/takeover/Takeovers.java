@@ -48,6 +48,17 @@ public final class Takeovers {
         pair.nodes().forEach(ScriptTimes::installOn);
     }
 
+    private Takeovers(Takeovers other) {
+        pair = other.pair;
+        timeout = other.timeout;
+        random = other.random;
+    }
+
+    /** Begins another series of measurements on the same pair. */
+    public Takeovers newSeries() {
+        return new Takeovers(this);
+    }
+
     /** Describes how the client asks. */
     public static String method() {
         return "the client asks every %d ms and gives a request up after %d ms"
@@ -59,12 +70,40 @@ public final class Takeovers {
         for (Cause cause : Cause.values()) {
             boolean first = pair.node1().state().equals("PRIM Ready");
             Node primary = first ? pair.node1() : pair.node2();
-            Node other = first ? pair.node2() : pair.node1();
-            Takeover takeover = measure(cause, primary, other);
-            measured.computeIfAbsent(cause, _ -> new ArrayList<>()).add(takeover);
+            failOver(cause, primary);
             repair(cause, primary);
             pair.converges();
         }
+    }
+
+    /** Causes and measures one takeover. The caller repairs the pair afterwards. */
+    public void failOver(Cause cause, Node primary) {
+        Takeover takeover = measure(cause, primary, pair.peer(primary));
+        measured.computeIfAbsent(cause, _ -> new ArrayList<>()).add(takeover);
+    }
+
+    /** Reports these takeovers with those of another series as their baseline. */
+    public void compare(Report report, Takeovers baseline) {
+        measured.forEach(
+                (cause, all) -> {
+                    String name = cause.name().toLowerCase(Locale.ROOT);
+                    List<Takeover> others = baseline.measured.getOrDefault(cause, List.of());
+                    report.add(figure(name + "_outage", all, others, Takeover::outage));
+                    report.add(
+                            figure(
+                                    name + "_before_start_prim",
+                                    all,
+                                    others,
+                                    Takeover::beforeStart));
+                });
+    }
+
+    private static Figure figure(
+            String name,
+            List<Takeover> all,
+            List<Takeover> baseline,
+            Function<Takeover, Double> value) {
+        return Figure.median(name, "ms", each(all, value), each(baseline, value));
     }
 
     public void report(Report report) {
