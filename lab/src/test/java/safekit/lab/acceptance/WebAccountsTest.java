@@ -29,20 +29,20 @@ class WebAccountsTest {
             Node node2 = servers.nodes().get(1);
             node1.safekit("user", "add", "lost", "--role", "Admin", "-passwd", "topsecret1")
                     .orThrow();
-            node2.sh("echo topsecret2 | ./safekit user add ann --role admin").orThrow();
+            node2.sh("echo topsecret2 | safekit/safekit user add ann --role admin").orThrow();
 
             join(node2, node1);
             Await.until(
                     "node1 has the users of node2",
                     OnServers.PROGRESS,
                     () -> users(node1).equals("User Role\nann Admin\n"));
-            assertThat(node1.sh("cat web/conf/user.conf.replaced-1").out()).startsWith("lost:");
+            assertThat(node1.sh("cat safekit/web/conf/user.conf.replaced-1").out()).startsWith("lost:");
             assertThat(node1.safekit("status").out()).contains("user.conf.replaced-1");
 
             // script gives the command a terminal.
             node1.sh(
                             "printf 'topsecret3\\ntopsecret3\\n' | script -qec"
-                                    + " './safekit user add bob --role Monitor' /dev/null")
+                                    + " 'safekit/safekit user add bob --role Monitor' /dev/null")
                     .orThrow();
             assertThat(users(node2)).isEqualTo("User Role\nann Admin\nbob Monitor\n");
 
