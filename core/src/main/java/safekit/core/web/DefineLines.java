@@ -32,7 +32,7 @@ public final class DefineLines {
             #Define useldap
             #Define useopenid
 
-            # The number of seconds after which a session expires.
+            # The number of seconds without a request after which a session expires.
             #Define SessionMaxAge 28800
 
             # Logging.

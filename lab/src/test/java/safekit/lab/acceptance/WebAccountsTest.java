@@ -36,7 +36,8 @@ class WebAccountsTest {
                     "node1 has the users of node2",
                     OnServers.PROGRESS,
                     () -> users(node1).equals("User Role\nann Admin\n"));
-            assertThat(node1.sh("cat safekit/web/conf/user.conf.replaced-1").out()).startsWith("lost:");
+            assertThat(node1.sh("cat safekit/web/conf/user.conf.replaced-1").out())
+                    .startsWith("lost:");
             assertThat(node1.safekit("status").out()).contains("user.conf.replaced-1");
 
             // script gives the command a terminal.
