@@ -3,6 +3,8 @@ import org.jspecify.annotations.NullMarked;
 /** The web service safewebserver, and the tool that creates its certificates. */
 @NullMarked
 module safekit.web {
+    // Only for the tests.
+    requires static java.net.http;
     requires java.logging;
     requires io.prometheus.metrics.model;
     requires io.prometheus.writer.text;

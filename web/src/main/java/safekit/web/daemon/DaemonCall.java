@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
@@ -221,6 +222,11 @@ public final class DaemonCall implements AutoCloseable {
     private HttpProblem unexplained() {
         String text = errors.toString(StandardCharsets.UTF_8).strip().replaceFirst("^Error: ", "");
         return new HttpProblem(502, Code.FAILED, "safeadmin has returned no result").because(text);
+    }
+
+    /** The beginning of what the operation has written to standard error, such as warnings. */
+    public List<String> diagnostics() {
+        return errors.toString(StandardCharsets.UTF_8).lines().toList();
     }
 
     /** Only valid at the end of the answer. */

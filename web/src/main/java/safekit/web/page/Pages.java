@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import safekit.api.Problem.Code;
-import safekit.api.catalog.Catalog;
+import safekit.api.catalog.MetricsOperations;
 import safekit.api.web.GatewayOperations;
 import safekit.api.web.SessionInfo;
 import safekit.api.web.WebSettings;
@@ -61,12 +61,10 @@ public final class Pages {
 
     private void sendMetrics(Exchange exchange) throws HttpProblem, IOException {
         exchange.requireMethod(List.of("GET"));
-        var metrics = Catalog.find("metrics");
-        if (metrics == null) {
-            throw new HttpProblem(Code.UNSUPPORTED, "metrics is not available in this version");
-        }
         String json;
-        try (DaemonCall call = safeadmin.call(exchange, exchange.envelope(), metrics.arguments())) {
+        try (DaemonCall call =
+                safeadmin.call(
+                        exchange, exchange.envelope(), MetricsOperations.METRICS.arguments())) {
             json = new String(call.result(), StandardCharsets.UTF_8);
         }
         exchange.send(

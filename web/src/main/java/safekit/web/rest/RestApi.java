@@ -120,8 +120,24 @@ public final class RestApi {
             if (data != null) {
                 beginning.writeBytes(data);
             }
-            exchange.send(200, Exchange.JSON, call.resultAfter(beginning.toByteArray()));
+            byte[] result = call.resultAfter(beginning.toByteArray());
+            exchange.send(200, Exchange.JSON, withDiagnostics(result, call.diagnostics()));
         }
+    }
+
+    /** Without a job, this is the only place for a warning, such as that a node was not reached. */
+    private static byte[] withDiagnostics(byte[] result, List<String> lines) {
+        if (lines.isEmpty()) {
+            return result;
+        }
+        byte[] member = Json.write(Map.of("diagnostics", lines));
+        var merged = new ByteArrayOutputStream();
+        merged.write(member, 0, member.length - 1);
+        if (result[1] != '}') {
+            merged.write(',');
+        }
+        merged.write(result, 1, result.length - 1);
+        return merged.toByteArray();
     }
 
     private void sendLog(Exchange exchange, ApiRequest request) throws HttpProblem, IOException {

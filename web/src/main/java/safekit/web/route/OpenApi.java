@@ -21,7 +21,7 @@ import safekit.web.http.ProblemDetails;
 /** Generates the OpenAPI 3.1 description of the routes. */
 public final class OpenApi {
     private static final String DESCRIPTION =
-            "Log in at [/login](/login), or send an API key as a Bearer token. `x-role` is the least role that may call an operation, and `x-command` is the equivalent command. The prefix `/nodes/{node}` sends a request to another node of the cluster. Later versions may add members and enum values, so ignore those that you do not know.";
+            "Log in at [/login](/login), or send an API key as a Bearer token. `x-role` is the least role that may call an operation, and `x-command` is the equivalent command. The prefix `/nodes/{node}` sends a request to another node of the cluster. A result without a job has the additional member `diagnostics`, an array of strings, if the operation has printed warnings. Later versions may add members and enum values, so ignore those that you do not know.";
 
     private final Schemas schemas = new Schemas();
 

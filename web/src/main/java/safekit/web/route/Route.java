@@ -65,12 +65,20 @@ public record Route(
     /** The names in the API of those parameters whose keys are not standard words. */
     private static final Map<String, String> NAMES =
             Map.of(
-                    "check", "dryRun",
-                    "fullsync", "fullSync",
-                    "nosync", "noSync",
-                    "nolog", "noLog",
-                    "stopmodules", "stopModules",
-                    "newca", "newCa");
+                    "all",
+                    "verbose",
+                    "check",
+                    "dryRun",
+                    "fullsync",
+                    "fullSync",
+                    "nosync",
+                    "noSync",
+                    "nolog",
+                    "noLog",
+                    "stopmodules",
+                    "stopModules",
+                    "newca",
+                    "newCa");
 
     /** The form of a successful response. */
     public enum Style {
