@@ -134,7 +134,7 @@ class UsageTest {
                 "status -o json -o text",
                 "status: option '-o' (text|json) should be specified only once");
         refuses("state --watch", "state: Unknown option: '--watch'");
-        refuses("upgrade plan -o json", "upgrade plan: Unknown option: '-o'");
+        refuses("upgrade run -o json", "upgrade run: Unknown option: '-o'");
     }
 
     private static void reads(String line, String... pairs) throws UsageError {
