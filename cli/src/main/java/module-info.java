@@ -3,9 +3,11 @@ import org.jspecify.annotations.NullMarked;
 /** The {@code safekit} command. */
 @NullMarked
 module safekit.cli {
+    requires java.net.http;
     requires org.apache.commons.cli;
     requires static org.jspecify;
     requires safekit.api;
     requires safekit.core;
+    requires tools.jackson.jr.ob;
     requires tools.jackson.jr.ob;
 }

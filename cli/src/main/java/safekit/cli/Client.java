@@ -79,7 +79,7 @@ final class Client {
         Thread.ofPlatform().daemon().start(accepted);
         OutputStream err = new FileOutputStream(FileDescriptor.err);
         try (SocketChannel channel = await(accepted)) {
-            return answer(channel, output -> print(output, output.stream() == 1 ? out : err));
+            return answer(channel, output -> print(output.bytes(), output.stream() == 1 ? out : err));
         } catch (BadLocalMessage e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -94,9 +94,9 @@ final class Client {
         }
     }
 
-    private static void print(Output output, OutputStream to) throws IOException {
+    static void print(byte[] bytes, OutputStream to) throws IOException {
         try {
-            to.write(output.bytes());
+            to.write(bytes);
         } catch (IOException failed) {
             // Java tells the cause only in words. In another language it stays an ordinary error.
             throw "Broken pipe".equals(failed.getMessage()) ? new ReaderLeft(failed) : failed;

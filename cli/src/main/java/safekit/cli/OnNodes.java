@@ -3,6 +3,7 @@ package safekit.cli;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import safekit.api.Operation;
 
 /**
@@ -79,6 +80,13 @@ final class OnNodes {
             throw new UsageError("-p shows the environment of this node only, so without -H");
         }
         return command;
+    }
+
+    /** The value of the option if it contains URLs or a protocol prefix; otherwise null. */
+    static @Nullable String urls(List<String> arguments) {
+        String list = arguments.getFirst().equals(OPTION) ? arguments.get(1) : "";
+        boolean prefixed = list.strip().regionMatches(true, 0, "[http", 0, "[http".length());
+        return prefixed || list.contains("://") ? list : null;
     }
 
     /** The option as a pair of the request; nothing when it is absent. */
