@@ -30,11 +30,6 @@
       <artifactId>jackson-jr-objects</artifactId>
       <version>3.3.0</version>
     </dependency>
-    <dependency>
-      <groupId>tools.jackson.jr</groupId>
-      <artifactId>jackson-jr-objects</artifactId>
-      <version>3.3.0</version>
-    </dependency>
   </dependencies>
 
   <build>

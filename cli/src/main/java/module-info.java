@@ -9,5 +9,4 @@ module safekit.cli {
     requires safekit.api;
     requires safekit.core;
     requires tools.jackson.jr.ob;
-    requires tools.jackson.jr.ob;
 }

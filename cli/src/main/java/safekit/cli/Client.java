@@ -79,7 +79,8 @@ final class Client {
         Thread.ofPlatform().daemon().start(accepted);
         OutputStream err = new FileOutputStream(FileDescriptor.err);
         try (SocketChannel channel = await(accepted)) {
-            return answer(channel, output -> print(output.bytes(), output.stream() == 1 ? out : err));
+            return answer(
+                    channel, output -> print(output.bytes(), output.stream() == 1 ? out : err));
         } catch (BadLocalMessage e) {
             throw new IOException(e.getMessage(), e);
         }

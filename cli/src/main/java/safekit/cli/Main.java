@@ -114,15 +114,16 @@ public final class Main {
                 } else if (arguments.getFirst().equals("-p")) {
                     new Variables(safe, var).print();
                 } else {
-                    return execute(var.resolve("safeadmin.sock"), arguments);
+                    return execute(safe, var, arguments);
                 }
             }
         }
         return 0;
     }
 
-    private static int execute(Path socket, List<String> arguments)
+    private static int execute(Path safe, Path var, List<String> arguments)
             throws UsageError, Client.NotRunning, IOException, InterruptedException {
+        Path socket = var.resolve("safeadmin.sock");
         List<String> command = OnNodes.command(arguments);
         String unavailable = Commands.unavailable(command);
         if (unavailable != null) {
@@ -154,6 +155,10 @@ public final class Main {
         }
         Terminal terminal = json ? Terminal.NONE : Terminal.current();
         words.addAll(terminal.requestWords());
+        String urls = OnNodes.urls(arguments);
+        if (urls != null && OtherCluster.isNamed(urls, var)) {
+            return OtherCluster.ofThisProcess(safe).run(urls, operation, words);
+        }
         if (words.remove(Syntax.WATCH.key() + "=on")) {
             return new StatusWatch(StatusWatch.Style.of(json, terminal), System.out, System.err)
                     .run(socket, request(operation, words));

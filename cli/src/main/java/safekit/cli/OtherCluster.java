@@ -20,6 +20,7 @@ import safekit.api.Operation;
 import safekit.api.Operation.Trait;
 import safekit.api.Parameter;
 import safekit.api.Problem;
+import safekit.api.catalog.InitOperations;
 import safekit.core.base.ModuleState;
 import safekit.core.message.CommandText;
 import tools.jackson.jr.ob.JSON;
@@ -52,11 +53,13 @@ record OtherCluster(
     }
 
     /**
-     * @param words the operation's name and its {@code key=value} words
+     * @param request the operation's name and its {@code key=value} words, as for safeadmin
      * @return the highest exit code of the servers
      */
-    int run(String list, Operation<?> operation, List<String> words)
+    int run(String list, Operation<?> operation, List<String> request)
             throws UsageError, IOException, InterruptedException {
+        List<String> words =
+                request.stream().filter(word -> !word.matches("(?s)(nodes|text|pid)=.*")).toList();
         List<URI> servers = ServerUrls.parse(list);
         refuseLocal(operation, words);
         boolean stream = operation.kind() == Operation.Kind.STREAM;
@@ -93,7 +96,7 @@ record OtherCluster(
         if (words.contains(Syntax.WATCH.key() + "=on")) {
             throw new UsageError("--watch does not work with a URL: use the program watch instead");
         }
-        if (operation.is(Trait.CLIENT_SIDE) || operation.is(Trait.THIS_NODE_ONLY)) {
+        if (operation.is(Trait.CLIENT_SIDE) || name.equals(InitOperations.INIT.name())) {
             throw new UsageError(name + " does not work with a URL: run it on that node");
         }
         for (Parameter<?> each : operation.parameters()) {

@@ -1,7 +1,9 @@
 package safekit.cli;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -20,8 +22,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.io.BufferedReader;
-import java.io.InputStreamReader;
 import safekit.api.CommandFailed;
 import safekit.api.web.Envelope;
 import tools.jackson.core.JacksonException;
@@ -119,7 +119,10 @@ final class WebClient implements AutoCloseable {
             String text =
                     await(
                             server,
-                            () -> new String(in.readNBytes(MAX_PROBLEM_BYTES), StandardCharsets.UTF_8));
+                            () ->
+                                    new String(
+                                            in.readNBytes(MAX_PROBLEM_BYTES),
+                                            StandardCharsets.UTF_8));
             throw WebFailures.ofResponse(
                     server, response.statusCode(), objectOrEmpty(text), !key.isEmpty());
         }

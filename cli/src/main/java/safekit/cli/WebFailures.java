@@ -111,7 +111,7 @@ final class WebFailures {
                                     + WebClient.KEY
                                     + " or "
                                     + WebClient.KEY_FILE,
-                            "safekit apikey create");
+                            "safekit apikey create Control scripts");
         }
         if (!document.containsKey("detail")) {
             return new CommandFailed(Code.FAILED, server + " has answered with HTTP " + status)

@@ -57,8 +57,8 @@ public final class NodeNames {
         if (url.matches()) {
             throw new CommandFailed(
                     Problem.Code.NOT_FOUND,
-                    ("'%s' is no node of this cluster. Other servers are reached by a web service, which"
-                                    + " this version does not have: type the command there")
+                    ("'%s' is no node of this cluster. To reach another cluster, set SAFEKIT_API_KEY"
+                                    + " and give -H only its URLs")
                             .formatted(given));
         }
         String hint = Spelling.hint(name, config.nodes());

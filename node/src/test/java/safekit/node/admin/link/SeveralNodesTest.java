@@ -312,6 +312,6 @@ class SeveralNodesTest {
         assertThatThrownBy(() -> NodeNames.parse("node1,", config))
                 .hasMessageStartingWith("-H names no node");
         assertThatThrownBy(() -> NodeNames.parse("http://10.0.0.1:9010", config))
-                .hasMessageContaining("a web service, which this version does not have");
+                .hasMessageContaining("To reach another cluster, set SAFEKIT_API_KEY");
     }
 }

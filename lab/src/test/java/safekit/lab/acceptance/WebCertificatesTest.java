@@ -1,0 +1,91 @@
+package safekit.lab.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import safekit.lab.host.Await;
+import safekit.lab.product.Node;
+import safekit.lab.product.Servers;
+
+/** The cluster CA and the nodes' certificates, issued by the installed tool. */
+@Tag("lab")
+@Tag("slow")
+class WebCertificatesTest {
+    private static final String VERIFY =
+            "openssl verify -x509_strict -purpose sslserver -verify_hostname localhost"
+                    + " -CAfile web/conf/cacert.crt web/conf/server.crt";
+
+    private static void join(Node member, Node joining) {
+        String shown = joining.safekit("cluster", "invite").orThrow().out();
+        String line = shown.lines().filter(each -> each.contains("join")).findFirst().orElseThrow();
+        member.safekit(line.strip().replaceFirst("^safekit ", "").split(" ")).orThrow();
+    }
+
+    private static String ca(Node node) {
+        return node.sh("cat web/conf/cacert.crt").out();
+    }
+
+    private static void awaitCertificate(Node node, String ca) {
+        Await.until(
+                "the node has a certificate from the cluster CA",
+                OnServers.PROGRESS,
+                () -> ca(node).equals(ca) && node.sh(VERIFY).out().contains(": OK"));
+    }
+
+    @Test
+    void a_node_that_joins_later_issues_its_certificate_and_follows_a_new_ca() {
+        try (Servers servers = Servers.installed(2, "notes", (_, _) -> {}, "default")) {
+            Node node1 = servers.nodes().get(0);
+            Node node2 = servers.nodes().get(1);
+            node1.safekit("certificate", "renew").orThrow();
+            String first = ca(node1);
+
+            join(node1, node2);
+            awaitCertificate(node2, first);
+            assertThat(
+                            node2.sh("web/bin/checkcert -t all -h localhost -i 127.0.0.1")
+                                    .orThrow()
+                                    .out())
+                    .contains("Renewal:  automatic");
+            assertThat(node2.sh("web/bin/checkcert -h other.example 2>&1; echo exit $?").out())
+                    .contains("does not cover other.example", "exit 1");
+            assertThat(node2.sh("web/bin/initssl sca 2>&1").out()).contains("safekit webservercfg");
+
+            node2.safekit("certificate", "renew", "--new-ca").orThrow();
+            assertThat(ca(node2)).doesNotContain(first);
+            awaitCertificate(node1, ca(node2));
+
+            node1.sh(
+                            "cd web/conf && openssl req -x509 -nodes -newkey rsa:2048 -days 9"
+                                    + " -subj /CN=own -keyout server.key -out server.crt")
+                    .orThrow();
+            Await.until(
+                    "status warns about the expiry",
+                    OnServers.PROGRESS,
+                    () -> node2.safekit("status").out().contains("expires on"));
+        }
+    }
+
+    @Test
+    void a_command_reaches_another_cluster_through_its_web_service() {
+        try (Servers servers = Servers.installed(1, "notes", (_, _) -> {}, "default")) {
+            Node node = servers.nodes().getFirst();
+            node.safekit("webservercfg", "-passwd", "topsecret1").orThrow();
+            String key = node.safekit("apikey", "create", "Monitor", "ci").orThrow().out().strip();
+            String remote = "SAFEKIT_API_KEY=%s ./safekit -H %s 2>&1";
+
+            assertThat(
+                            node.sh(remote.formatted(key, "https://localhost checkcert"))
+                                    .orThrow()
+                                    .out())
+                    .contains("Server=https://localhost:9453 ", "Server certificate");
+            assertThat(node.sh(remote.formatted(key, "https://localhost certificate renew")).out())
+                    .contains("Admin");
+            assertThat(node.sh(remote.formatted("wrong", "https://localhost level")).out())
+                    .contains("has refused the API key");
+            assertThat(node.sh(remote.formatted(key, "http://localhost level")).out())
+                    .contains("redirects to https://localhost:9453");
+        }
+    }
+}
