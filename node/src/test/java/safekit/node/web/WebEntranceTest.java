@@ -119,6 +119,15 @@ class WebEntranceTest {
         }
     }
 
+    @Test
+    void a_path_cannot_name_another_host() throws IOException {
+        route = new WebRoute.Redirect(9453, List.of("node1"));
+
+        assertThat(new String(send("GET %2F@127.0.0.1/x").getInputStream().readAllBytes(), UTF_8))
+                .startsWith("HTTP/1.1 400")
+                .contains("must begin with a slash");
+    }
+
     private void useRelay() {
         route = new WebRoute.Relay(service.getAddress().getPort(), "secret");
     }

@@ -99,7 +99,8 @@ public final class WebService implements AutoCloseable {
             }
             report(status().cause());
             lastError = null;
-        } catch (IOException e) {
+        } catch (IOException
+                | RuntimeException e) { // No file of the web service may end safeadmin.
             if (!e.toString().equals(lastError)) {
                 LOG.log(System.Logger.Level.ERROR, "the web service cannot be managed: {0}", e);
             }

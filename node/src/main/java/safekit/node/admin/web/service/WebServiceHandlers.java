@@ -7,6 +7,7 @@ import safekit.api.Role;
 import safekit.api.catalog.WebOperations;
 import safekit.api.web.WebBootSetting;
 import safekit.api.web.WebServiceStatus;
+import safekit.core.web.WebConfig.Authentication;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.web.account.Account;
@@ -65,8 +66,15 @@ public final class WebServiceHandlers {
             throw new CommandFailed(Problem.Code.INVALID_ARGUMENT, "webservercfg needs a password")
                     .advise("add the option -passwd");
         }
+        if (http && accounts.config().authentication() == Authentication.FILE) {
+            // Without this line, a leftover Define httpadmin would turn authentication off.
+            accounts.define("usefile", "");
+        }
         if (transport) {
             accounts.define("plainhttp", http ? "" : null);
+        }
+        if (accounts.config().authentication() == Authentication.NONE) {
+            call.warn("no login is required, because httpd.conf has no line Define usefile");
         }
         if (accounts.config().isPlainHttp()) {
             call.warn(
