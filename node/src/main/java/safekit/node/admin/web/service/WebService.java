@@ -94,10 +94,12 @@ public final class WebService implements AutoCloseable {
             return false;
         }
         try {
-            if (refreshSettings() != null) {
+            boolean isSetUp = refreshSettings() != null;
+            String cause = status().cause(); // A restart would hide that the process has ended.
+            if (isSetUp) {
                 control.supervise();
             }
-            report(status().cause());
+            report(cause);
             lastError = null;
         } catch (IOException
                 | RuntimeException e) { // No file of the web service may end safeadmin.
