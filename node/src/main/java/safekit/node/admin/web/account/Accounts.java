@@ -66,6 +66,11 @@ public final class Accounts {
         return locked(() -> WebConfig.parse(Objects.requireNonNullElse(files.httpd(), "")));
     }
 
+    /** A cheap value that changes with the shared entries, and with the size or time of a file. */
+    public Object version() throws CommandFailed {
+        return locked(() -> List.of(store.read(), files.sizesAndTimes()));
+    }
+
     /** Whether a way to log in is configured: a user of user.conf, or another method. */
     public boolean isSetUp() throws CommandFailed {
         return config().authentication() != WebConfig.Authentication.FILE

@@ -1,11 +1,13 @@
 package safekit.node.admin.web.account;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,16 @@ final class ConfFiles {
 
     Path directory() {
         return directory;
+    }
+
+    List<Long> sizesAndTimes() {
+        var values = new ArrayList<Long>();
+        for (String name : NAMES) {
+            File file = directory.resolve(name).toFile();
+            values.add(file.length());
+            values.add(file.lastModified());
+        }
+        return values;
     }
 
     /** The text of httpd.conf after any pending change was written; null if there is no file. */

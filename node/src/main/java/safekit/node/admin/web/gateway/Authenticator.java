@@ -1,6 +1,5 @@
 package safekit.node.admin.web.gateway;
 
-import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
@@ -9,34 +8,34 @@ import safekit.api.web.Envelope;
 import safekit.core.web.WebConfig;
 import safekit.core.web.WebConfig.Authentication;
 import safekit.node.admin.web.account.Account;
-import safekit.node.admin.web.account.Accounts;
 
 /** Finds out who has sent a request. Thread-safe. */
-record Authenticator(Accounts accounts, Sessions sessions, GatewayLog log) {
+record Authenticator(AccountCache cache, Sessions sessions, GatewayLog log) {
     private static final String KEY_PREFIX = "key:";
 
-    /** Fails unless the web service is set up and its configuration allows clients. */
-    WebConfig config() throws IOException, CommandFailed {
-        WebConfig config = accounts.config();
+    /** Fails unless the web service is set up. */
+    WebConfig config() throws CommandFailed {
+        return accounts().config();
+    }
+
+    private AccountCache.Snapshot accounts() throws CommandFailed {
+        AccountCache.Snapshot accounts = cache.current();
         if (!accounts.isSetUp()) {
             throw new CommandFailed(Code.UNAUTHENTICATED, "the web service is not set up")
                     .advise("run %s on the server", "safekit webservercfg");
         }
-        if (config.authentication() == Authentication.NONE && !config.isPlainHttp()) {
-            throw new CommandFailed(Code.UNAUTHENTICATED, "HTTPS needs an authentication method")
-                    .advise("add \"Define usefile\" to SAFE/web/conf/httpd.conf");
-        }
-        return config;
+        return accounts;
     }
 
     /**
      * @param isActivity keeps the session alive
      */
-    Identity identify(Exchange exchange, boolean isActivity) throws IOException, CommandFailed {
-        WebConfig config = config();
+    Identity identify(Exchange exchange, boolean isActivity) throws CommandFailed {
+        AccountCache.Snapshot accounts = accounts();
+        WebConfig config = accounts.config();
         String key = exchange.envelope(Envelope.API_KEY);
         if (key != null) {
-            return byApiKey(key, exchange.address());
+            return ofApiKey(accounts.apiKey(key), exchange);
         }
         if (config.authentication() == Authentication.NONE) {
             Role role =
@@ -52,7 +51,7 @@ record Authenticator(Accounts accounts, Sessions sessions, GatewayLog log) {
                     .advise("log in, or send an API key as a Bearer token");
         }
         Sessions.Session session = sessions.find(token, config.sessionMaxAge(), isActivity);
-        Account account = session == null ? null : current(session, config);
+        Account account = session == null ? null : current(session, accounts);
         if (session == null || account == null) {
             Sessions.Session _ = sessions.close(token);
             throw new CommandFailed(Code.UNAUTHENTICATED, "the session has ended")
@@ -64,10 +63,9 @@ record Authenticator(Accounts accounts, Sessions sessions, GatewayLog log) {
                 config.sessionMaxAge().minus(sessions.idle(session)));
     }
 
-    private Identity byApiKey(String key, String address) throws IOException, CommandFailed {
-        Account account = accounts.byApiKey(key);
+    private Identity ofApiKey(@Nullable Account account, Exchange exchange) throws CommandFailed {
         if (account == null) {
-            log.failure("invalid API key from " + address);
+            log.failure("invalid API key from " + exchange.address());
             throw new CommandFailed(
                     Code.UNAUTHENTICATED, "the API key is unknown, revoked or expired");
         }
@@ -75,17 +73,14 @@ record Authenticator(Accounts accounts, Sessions sessions, GatewayLog log) {
     }
 
     /** The session's account as it is now; null if the session is no longer valid. */
-    private @Nullable Account current(Sessions.Session session, WebConfig config)
-            throws IOException, CommandFailed {
-        if (session.method() != config.authentication()) {
+    private static @Nullable Account current(
+            Sessions.Session session, AccountCache.Snapshot accounts) throws CommandFailed {
+        if (session.method() != accounts.config().authentication()) {
             return null;
         }
         if (session.method() != Authentication.FILE) {
             return session.account();
         }
-        String user = session.account().user();
-        return session.passwordStamp().equals(accounts.passwordStamp(user))
-                ? accounts.byName(user)
-                : null;
+        return accounts.user(session.account().user(), session.passwordStamp());
     }
 }

@@ -10,6 +10,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
@@ -27,6 +29,7 @@ import safekit.node.local.MessageChannel;
 final class Exchange {
     private static final System.Logger LOG = System.getLogger(Exchange.class.getName());
     private static final String UNKNOWN_ADDRESS = "unknown";
+    private static final Pattern ADDRESS = Pattern.compile("\\[?([0-9a-fA-F:.]{2,45})(%.*)?]?");
     private static final int IPV6_NETWORK_BYTES = 8;
 
     /** Answers a request and returns its exit code. */
@@ -103,8 +106,8 @@ final class Exchange {
 
     /** The client's IP address, for logs. */
     String address() {
-        String text = String.valueOf(envelope(Envelope.ADDRESS)).replaceAll("[\\[\\]]|%.*", "");
-        return text.matches("[0-9a-fA-F:.]{2,45}") ? text : UNKNOWN_ADDRESS;
+        Matcher address = ADDRESS.matcher(String.valueOf(envelope(Envelope.ADDRESS)));
+        return address.matches() ? address.group(1) : UNKNOWN_ADDRESS;
     }
 
     /** The address for throttling. One IPv6 client can use a whole /64 network. */

@@ -6,7 +6,6 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
@@ -54,8 +53,7 @@ final class GatewaySocket implements AutoCloseable {
         if (Files.isSymbolicLink(directory)) {
             throw new IOException(directory + " is a symbolic link");
         }
-        Files.setOwner(
-                directory, Files.getOwner(Path.of("/proc/self/task"), LinkOption.NOFOLLOW_LINKS));
+        Files.setOwner(directory, Files.getOwner(FileTree.parent(directory)));
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
         Files.deleteIfExists(socket);
         ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);

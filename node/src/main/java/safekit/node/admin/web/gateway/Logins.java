@@ -41,9 +41,9 @@ final class Logins {
     /**
      * @param authorities the CAs that are trusted for LDAP and OpenID, besides the system's
      */
-    Logins(Authenticator authenticator, Path authorities, Admission admission) {
+    Logins(Authenticator authenticator, Accounts accounts, Path authorities, Admission admission) {
         this.authenticator = authenticator;
-        this.accounts = authenticator.accounts();
+        this.accounts = accounts;
         this.authorities = authorities;
         this.openId = new OpenIdLogin(accounts, authorities);
         this.admission = admission;

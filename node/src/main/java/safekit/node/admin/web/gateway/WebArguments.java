@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
@@ -37,6 +38,7 @@ final class WebArguments {
                     Common.ROLLBACK.key(),
                     Common.CALLER_ROLE.key());
 
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
     private static final int MAX_TEXT_LENGTH = 8192;
     private static final int MAX_LOGGED_LENGTH = 200;
 
@@ -162,7 +164,7 @@ final class WebArguments {
                 text.length() > MAX_LOGGED_LENGTH
                         ? text.substring(0, MAX_LOGGED_LENGTH) + "..."
                         : text;
-        return cut.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
+        return UNPRINTABLE.matcher(cut).replaceAll("?");
     }
 
     private static CommandFailed invalid(String message) {

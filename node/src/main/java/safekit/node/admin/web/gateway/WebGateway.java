@@ -46,8 +46,11 @@ public final class WebGateway implements AutoCloseable {
             Service service) {
         this.path = home.var().resolve(Envelope.SOCKET);
         this.authenticator =
-                new Authenticator(accounts, new Sessions(System::nanoTime), new GatewayLog());
-        this.logins = new Logins(authenticator, home.authorities(), admission);
+                new Authenticator(
+                        new AccountCache(accounts),
+                        new Sessions(System::nanoTime),
+                        new GatewayLog());
+        this.logins = new Logins(authenticator, accounts, home.authorities(), admission);
         this.service = new ServiceRequests(service, admission);
         this.clients =
                 new ClientRequests(
