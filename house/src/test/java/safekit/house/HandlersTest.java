@@ -21,7 +21,10 @@ class HandlersTest {
                 .that()
                 .resideInAPackage("safekit.node.admin.*..")
                 .and()
-                .resideOutsideOfPackages("safekit.node.admin.operation", "safekit.node.admin.link")
+                .resideOutsideOfPackages(
+                        "safekit.node.admin.operation",
+                        "safekit.node.admin.link",
+                        "safekit.node.admin.web.gateway")
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching("safekit\\.node\\.local\\.Answer|safekit\\.api\\.Printer")

@@ -1,65 +1,70 @@
 package safekit.api.web;
 
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Arguments;
 import safekit.api.Operation;
-import safekit.api.catalog.ControlOperations;
-import safekit.api.catalog.ModuleOperations;
-import safekit.api.catalog.QuarantineOperations;
-import safekit.api.catalog.ReplicationOperations;
+import safekit.api.Parameter;
 
-/** The operations for which a network client must accept {@link Envelope#DATA_LOSS}. */
+/**
+ * The operations for which a network client must accept {@link Envelope#DATA_LOSS}. They are given
+ * by name, because the catalog depends on this package.
+ */
 public final class DataLoss {
-    private static final List<Operation<?>> POSSIBLE =
-            List.of(
-                    ControlOperations.PRIMFORCE,
-                    ControlOperations.SECOND,
-                    ControlOperations.SECONDFORCE,
-                    QuarantineOperations.PURGE,
-                    ModuleOperations.INSTALL,
-                    ModuleOperations.UNINSTALL,
-                    ReplicationOperations.RFSSYNC_EXTERNAL,
-                    ReplicationOperations.RFSSYNC_UNCHECKED);
+    /**
+     * @param flags the data is at risk only with one of these; always if there are none
+     */
+    private record Risk(String data, List<String> flags) {
+        static Risk of(String data, String... flags) {
+            return new Risk(data, List.of(flags));
+        }
+    }
+
+    private static final Risk BACKUP =
+            Risk.of("whatever differs between the primary's data and the backup on the secondary");
+
+    private static final Map<String, Risk> RISKS =
+            Map.of(
+                    "primforce", Risk.of("the changes that only the other node has"),
+                    "second",
+                            Risk.of(
+                                    "the replicated files that only this node has",
+                                    "discard",
+                                    "fullsync"),
+                    "secondforce",
+                            Risk.of(
+                                    "this node's own changes, and files older than the date that its backup lacks"),
+                    "quarantine purge",
+                            Risk.of("the files in the quarantine, which may be the only copy"),
+                    "module install",
+                            Risk.of(
+                                    "the edits of the module's files that were never applied",
+                                    "reinstall"),
+                    "module uninstall",
+                            Risk.of(
+                                    "the module's configuration and scripts, because no backup is made",
+                                    "discard"),
+                    "rfssync external", BACKUP,
+                    "rfssync -d", BACKUP);
 
     private DataLoss() {}
 
     /** Whether the operation can lose data with some arguments. */
     public static boolean isPossible(Operation<?> operation) {
-        return POSSIBLE.contains(operation);
+        return RISKS.containsKey(operation.name());
     }
 
     /** Which data these arguments can lose, as a noun phrase; null if none. */
     public static @Nullable String of(Arguments<?> arguments) {
-        Operation<?> operation = arguments.operation();
-        if (!isPossible(operation)) {
+        Risk risk = RISKS.get(arguments.operation().name());
+        if (risk == null) {
             return null;
         }
-        if (operation.equals(ControlOperations.PRIMFORCE)) {
-            return "the changes that only the other node has";
+        boolean applies = risk.flags().isEmpty();
+        for (String flag : risk.flags()) {
+            applies |= arguments.has(Parameter.flag(flag));
         }
-        if (operation.equals(ControlOperations.SECOND)) {
-            boolean replaces =
-                    arguments.has(ControlOperations.DISCARD)
-                            || arguments.has(ControlOperations.FULLSYNC);
-            return replaces ? "the replicated files that only this node has" : null;
-        }
-        if (operation.equals(ControlOperations.SECONDFORCE)) {
-            return "this node's own changes, and files older than the date that its backup lacks";
-        }
-        if (operation.equals(QuarantineOperations.PURGE)) {
-            return "the files in the quarantine, which may be the only copy";
-        }
-        if (operation.equals(ModuleOperations.INSTALL)) {
-            return arguments.has(ModuleOperations.REINSTALL)
-                    ? "the edits of the module's files that were never applied"
-                    : null;
-        }
-        if (operation.equals(ModuleOperations.UNINSTALL)) {
-            return arguments.has(ModuleOperations.DISCARD)
-                    ? "the module's configuration and scripts, because no backup is made"
-                    : null;
-        }
-        return "whatever differs between the primary's data and the backup on the secondary";
+        return applies ? risk.data() : null;
     }
 }
