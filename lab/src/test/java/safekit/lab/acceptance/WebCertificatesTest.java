@@ -14,7 +14,7 @@ import safekit.lab.product.Servers;
 class WebCertificatesTest {
     private static final String VERIFY =
             "openssl verify -x509_strict -purpose sslserver -verify_hostname localhost"
-                    + " -CAfile web/conf/cacert.crt web/conf/server.crt";
+                    + " -CAfile safekit/web/conf/cacert.crt safekit/web/conf/server.crt";
 
     private static void join(Node member, Node joining) {
         String shown = joining.safekit("cluster", "invite").orThrow().out();
@@ -23,7 +23,7 @@ class WebCertificatesTest {
     }
 
     private static String ca(Node node) {
-        return node.sh("cat web/conf/cacert.crt").out();
+        return node.sh("cat safekit/web/conf/cacert.crt").out();
     }
 
     private static void awaitCertificate(Node node, String ca) {
@@ -44,20 +44,24 @@ class WebCertificatesTest {
             join(node1, node2);
             awaitCertificate(node2, first);
             assertThat(
-                            node2.sh("web/bin/checkcert -t all -h localhost -i 127.0.0.1")
+                            node2.sh("safekit/web/bin/checkcert -t all -h localhost -i 127.0.0.1")
                                     .orThrow()
                                     .out())
                     .contains("Renewal:  automatic");
-            assertThat(node2.sh("web/bin/checkcert -h other.example 2>&1; echo exit $?").out())
+            assertThat(
+                            node2.sh(
+                                            "safekit/web/bin/checkcert -h other.example 2>&1; echo exit $?")
+                                    .out())
                     .contains("does not cover other.example", "exit 1");
-            assertThat(node2.sh("web/bin/initssl sca 2>&1").out()).contains("safekit webservercfg");
+            assertThat(node2.sh("safekit/web/bin/initssl sca 2>&1").out())
+                    .contains("safekit webservercfg");
 
             node2.safekit("certificate", "renew", "--new-ca").orThrow();
             assertThat(ca(node2)).doesNotContain(first);
             awaitCertificate(node1, ca(node2));
 
             node1.sh(
-                            "cd web/conf && openssl req -x509 -nodes -newkey rsa:2048 -days 9"
+                            "cd safekit/web/conf && openssl req -x509 -nodes -newkey rsa:2048 -days 9"
                                     + " -subj /CN=own -keyout server.key -out server.crt")
                     .orThrow();
             Await.until(
@@ -73,7 +77,7 @@ class WebCertificatesTest {
             Node node = servers.nodes().getFirst();
             node.safekit("webservercfg", "-passwd", "topsecret1").orThrow();
             String key = node.safekit("apikey", "create", "Monitor", "ci").orThrow().out().strip();
-            String remote = "SAFEKIT_API_KEY=%s ./safekit -H %s 2>&1";
+            String remote = "SAFEKIT_API_KEY=%s safekit/safekit -H %s 2>&1";
 
             assertThat(
                             node.sh(remote.formatted(key, "https://localhost checkcert"))
