@@ -6157,7 +6157,7 @@ components:
       properties:
         subject:
           type: string
-        issuer:
+        signedBy:
           type: string
         notBefore:
           type: string
@@ -6173,7 +6173,7 @@ components:
           type: boolean
       required:
       - subject
-      - issuer
+      - signedBy
       - notBefore
       - notAfter
       - names

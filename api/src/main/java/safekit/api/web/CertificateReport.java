@@ -25,7 +25,7 @@ public record CertificateReport(
      */
     public record Certificate(
             String subject,
-            String issuer,
+            String signedBy,
             String notBefore,
             String notAfter,
             List<String> names,
@@ -34,7 +34,7 @@ public record CertificateReport(
 
         private void print(String title, Printer out) {
             out.line("%s: %s".formatted(title, subject));
-            out.line("  Issuer:   %s".formatted(issuer));
+            out.line("  Issuer:   %s".formatted(signedBy));
             out.line("  Valid:    %s to %s".formatted(notBefore, notAfter));
             if (!names.isEmpty()) {
                 out.line("  Names:    %s".formatted(String.join(", ", names)));

@@ -5,7 +5,10 @@ import java.util.Map;
 import tools.jackson.core.JacksonException;
 import tools.jackson.jr.ob.JSON;
 
-/** Converts between records and their JSON form, which is always one line. */
+/**
+ * Converts between records and their JSON form, which is always one line. The name of a component
+ * must not begin with "is" or "get": the library mistakes it for a getter and loses the member.
+ */
 public final class Json {
     private static final JSON MAPPER =
             JSON.builder()
