@@ -97,11 +97,17 @@ record ClientRequests(
         return arguments.has(Common.NODES) && !arguments.operation().is(Trait.COORDINATES_NODES);
     }
 
-    private boolean isThisNode(String name) throws CommandFailed {
+    private boolean isThisNode(String name) {
         Cluster current = cluster.current();
-        return current == null
-                ? name.equalsIgnoreCase(nodeName.get())
-                : NodeNames.parse(name, current.config()).equals(List.of(current.ownNode()));
+        if (current == null) {
+            return name.equalsIgnoreCase(nodeName.get());
+        }
+        try {
+            return NodeNames.parse(name, current.config()).equals(List.of(current.ownNode()));
+        } catch (CommandFailed _) {
+            // target() reports the unknown node, after the role has been checked.
+            return false;
+        }
     }
 
     /** The node that runs the operation, {@code *} for several, or null for this one. */
