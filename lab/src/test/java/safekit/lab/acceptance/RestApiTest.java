@@ -1,0 +1,216 @@
+package safekit.lab.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static safekit.lab.acceptance.WebClient.API;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import safekit.lab.acceptance.AccessTable.Caller;
+import safekit.lab.acceptance.WebClient.Response;
+import safekit.lab.host.Await;
+import safekit.lab.host.Outcome;
+import safekit.lab.product.Node;
+import safekit.lab.product.Servers;
+
+/**
+ * The REST API of a cluster that the manual's walk-through has built from two fresh hosts. After
+ * the walk-through, node2 is the primary. The last tests stop the service and switch off a node.
+ */
+@Tag("lab")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class RestApiTest {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final String PASSWORD = RestWalkThrough.PASSWORD;
+    private static final String MODULE = API + "/modules/notes";
+
+    private final ApiContract contract = new ApiContract();
+    private Servers servers;
+    private Node node1;
+    private Node node2;
+    private RestWalkThrough walkThrough;
+    private WebClient anonymous;
+    private WebClient admin;
+    private String apiKey;
+
+    @RegisterExtension final FailureReport report = new FailureReport(() -> servers.nodes());
+
+    @BeforeAll
+    void followTheManual(@TempDir Path workstation) throws Exception {
+        servers = Servers.installed(2, "notes", (_, _) -> {}, "default");
+        node1 = servers.nodes().getFirst();
+        node2 = servers.nodes().getLast();
+        walkThrough = RestWalkThrough.run(servers, workstation);
+        anonymous = WebClient.of(servers.lab(), node1);
+        admin = anonymous.loggedIn("admin", PASSWORD);
+        Response created = admin.post(API + "/apikey/Control/deploy", "{}").hasStatus(200);
+        apiKey = created.json().get("token").asString();
+    }
+
+    @AfterAll
+    void close() {
+        if (servers != null) {
+            servers.close();
+        }
+    }
+
+    private String address(Node node) {
+        return node.host().address(servers.lab().lans().getFirst());
+    }
+
+    @Test
+    @Order(1)
+    void curl_builds_a_mirror_switches_it_over_and_watches_that() {
+        node2.becomes("PRIM Ready");
+        node1.becomes("SECOND Ready");
+        walkThrough.awaitEvent("node2", "PRIM Ready");
+    }
+
+    @Test
+    @Order(2)
+    void the_joined_node_accepts_the_same_password_ca_and_api_key() {
+        WebClient other = anonymous.at("https://" + address(node2) + ":9453");
+        Await.until("node2 serves HTTPS with the CA of node1", TIMEOUT, other::isServed);
+        other.loggedIn("admin", PASSWORD).get(MODULE).hasStatus(200);
+        other.with("Authorization", "Bearer " + apiKey).get(MODULE).hasStatus(200);
+    }
+
+    @Test
+    @Order(3)
+    void each_operation_answers_each_caller_as_the_description_says() throws IOException {
+        WebClient expired = expiredSession();
+        admin = anonymous.loggedIn("admin", PASSWORD);
+        List<Caller> callers =
+                List.of(
+                        new Caller("anonymous", null, anonymous),
+                        new Caller("expired session", null, expired),
+                        user("Monitor"),
+                        user("Control"),
+                        new Caller("Admin", "Admin", admin),
+                        new Caller(
+                                "API key",
+                                "Control",
+                                anonymous.with("Authorization", "Bearer " + apiKey)));
+        assertThat(contract.endpoints()).hasSizeGreaterThan(100);
+        assertThat(new AccessTable(contract, "notes", address(node1)).deviations(callers))
+                .isEmpty();
+        assertThat(node2.state()).isEqualTo("PRIM Ready");
+    }
+
+    private Caller user(String role) {
+        String user =
+                "{\"name\":\"a%s\",\"role\":\"%s\",\"password\":\"%s\"}"
+                        .formatted(role, role, PASSWORD);
+        admin.post(API + "/users", user).hasStatus(200);
+        return new Caller(role, role, anonymous.loggedIn("a" + role, PASSWORD));
+    }
+
+    private WebClient expiredSession() throws IOException {
+        Path file = node1.host().path(node1.safe().resolve("web/conf/httpd.conf"));
+        String usual = Files.exists(file) ? Files.readString(file) : "";
+        Files.writeString(file, "Define SessionMaxAge 1\n");
+        WebClient client = anonymous.loggedIn("admin", PASSWORD);
+        Await.until("the session expires", TIMEOUT, () -> client.get(API + "/me").status() == 401);
+        Files.writeString(file, usual);
+        return client;
+    }
+
+    @Test
+    @Order(4)
+    void an_action_needs_the_expected_state_and_the_acceptance_of_data_loss() {
+        String stop = API + "/nodes/node2/modules/notes/actions/stop?wait=60";
+        Response outdated = admin.post(stop, "{\"expect\":\"SECOND\"}").hasStatus(412);
+        assertThat(outdated.body()).contains("PRIM");
+
+        String force = MODULE + "/actions/primforce?wait=60";
+        assertThat(admin.post(force, "{}").hasStatus(409).body()).contains("NOT_ACCEPTED");
+        // Once it is accepted, the next obstacle is that the module runs.
+        assertThat(admin.post(force, "{\"accept\":[\"data-loss\"]}").hasStatus(409).body())
+                .doesNotContain("NOT_ACCEPTED");
+        assertThat(node2.state()).isEqualTo("PRIM Ready");
+    }
+
+    @Test
+    @Order(5)
+    void a_retry_with_the_same_idempotency_key_switches_over_once() {
+        WebClient retrying = admin.with("Idempotency-Key", "swap-1");
+        String swap = MODULE + "/actions/swap";
+        ApiContract.Endpoint endpoint = contract.endpoint("POST /modules/{module}/actions/swap");
+        Response started = retrying.post(swap, "{}").hasStatus(202);
+        Response ended = retrying.post(swap + "?wait=100", "{}").hasStatus(200);
+        assertThat(ended.header("Location")).isEqualTo(started.header("Location"));
+        assertThat(contract.violations(endpoint, started)).isEmpty();
+        assertThat(contract.violations(endpoint, ended)).isEmpty();
+        assertThat(contract.violations(contract.endpoint("GET /level"), ended)).isNotEmpty();
+        retrying.post(MODULE + "/actions/stop", "{}").hasStatus(422);
+        node1.becomes("PRIM Ready");
+        node2.becomes("SECOND Ready");
+    }
+
+    @Test
+    @Order(6)
+    void the_command_log_names_user_and_origin_and_no_file_has_a_secret() {
+        anonymous
+                .with("Authorization", "Bearer " + apiKey)
+                .post(API + "/nodes/node2/modules/notes/resetloop", "{}")
+                .hasStatus(200);
+        assertThat(node1.safekit("cmdlog").orThrow().out())
+                .containsPattern("swap -m notes")
+                .containsPattern("admin@web:[0-9.]+");
+        assertThat(node2.safekit("cmdlog").orThrow().out())
+                .containsPattern("key:deploy@web:[0-9.]+");
+        String session = admin.headers().getOrDefault("Cookie", "").replace("sessionSK=", "");
+        for (Node node : servers.nodes()) {
+            Outcome found =
+                    node.sh(
+                            "grep -rlF -e '%s' -e '%s' -e '%s' var safeadmin.out safekit/web/conf"
+                                    .formatted(PASSWORD, apiKey, session));
+            assertThat(found.out()).isEmpty();
+            assertThat(found.exit()).as(found.err()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    @Order(7)
+    void the_command_line_reaches_a_url_with_an_api_key() {
+        // With another SAFEVAR, the command belongs to no cluster and has no daemon to ask.
+        Outcome state =
+                node2.sh(
+                        "SAFEVAR=/tmp SAFEKIT_API_KEY='%s' safekit/safekit -H %s state -m notes"
+                                .formatted(apiKey, anonymous.base()));
+        assertThat(state.orThrow().out()).contains(anonymous.base(), "PRIM");
+    }
+
+    @Test
+    @Order(8)
+    void a_dead_node_is_reported_within_three_seconds() {
+        node2.host().powerOff();
+        long start = System.nanoTime();
+        Response response = admin.get(API + "/nodes/node2/level");
+        assertThat(Duration.ofNanos(System.nanoTime() - start))
+                .isLessThan(Await.patient(Duration.ofSeconds(3)));
+        assertThat(response.status()).as(response.body()).isIn(502, 504);
+        admin.get(API + "/level").hasStatus(200);
+    }
+
+    @Test
+    @Order(9)
+    void the_health_probe_answers_while_the_web_service_is_stopped() {
+        node1.safekit("webserver", "stop").orThrow();
+        assertThat(anonymous.isServed()).isFalse();
+        Await.until("ready.txt answers", TIMEOUT, () -> servers.isReady(node1));
+    }
+}
