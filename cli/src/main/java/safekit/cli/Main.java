@@ -163,6 +163,11 @@ public final class Main {
             return new StatusWatch(StatusWatch.Style.of(json, terminal), System.out, System.err)
                     .run(socket, request(operation, words));
         }
+        return ask(socket, operation, words, json);
+    }
+
+    private static int ask(Path socket, Operation<?> operation, List<String> words, boolean json)
+            throws Client.NotRunning, IOException, InterruptedException {
         if (json && JsonOutput.isNeededFor(operation)) {
             var out =
                     new JsonOutput(

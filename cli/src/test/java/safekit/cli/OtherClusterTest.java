@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,6 +116,7 @@ class OtherClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void a_server_that_is_down_does_not_stop_the_others() throws Exception {
         try (var server = https(answer(output(1, "{\"a\":1}\n"), "{\"exit\":0}"))) {
             var down = https("");
@@ -138,6 +140,7 @@ class OtherClusterTest {
         "renamed, true, is not valid for 127.0.0.1",
         "good, false, is from an unknown CA"
     })
+    @Tag("slow")
     void a_bad_certificate_gets_no_request(String name, boolean trusted, String message)
             throws Exception {
         if (!trusted) {
@@ -153,6 +156,7 @@ class OtherClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void the_key_and_the_ca_may_come_from_files_saved_on_windows() throws Exception {
         Path conf = Files.createDirectories(safe.resolve("web/conf"));
         String ca = Files.readString(keys.resolve("ca.crt"));
@@ -172,6 +176,7 @@ class OtherClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void a_redirect_is_not_followed_and_does_not_see_the_key() throws Exception {
         try (var target = https(answer("{\"exit\":0}"));
                 var server = new CannedServer(null, response(307, "Location: " + target.url, ""))) {
@@ -190,6 +195,7 @@ class OtherClusterTest {
                 "503|<html>|has answered with HTTP 503",
                 "200|<html>|has answered with HTTP 200"
             })
+    @Tag("slow")
     void a_refusal_is_explained(int status, String body, String message) throws Exception {
         try (var server = https(response(status, "Server: test", body))) {
             Outcome outcome = run(server.url, "level");
@@ -200,6 +206,7 @@ class OtherClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void an_answer_without_an_exit_code_is_a_failure() throws Exception {
         try (var server = new CannedServer(null, answer(output(1, "half")))) {
             environment.remove(WebClient.KEY);
