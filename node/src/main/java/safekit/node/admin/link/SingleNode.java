@@ -92,7 +92,10 @@ final class SingleNode {
             throws IOException {
         var done = new CountDownLatch(1);
         long limit = timeout == null ? Long.MAX_VALUE : timeout.toNanos();
-        Thread.ofVirtual().name("timeout of " + node).start(() -> watch(session, limit, done));
+        Thread.ofPlatform()
+                .daemon()
+                .name("timeout of " + node)
+                .start(() -> watch(session, limit, done));
         try {
             return session.ask(request, sink);
         } finally {

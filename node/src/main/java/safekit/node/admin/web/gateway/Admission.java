@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Operation;
@@ -38,11 +39,11 @@ final class Admission {
     }
 
     /** Counts a request that has no valid credential. */
-    void countAnonymous() throws CommandFailed, InterruptedException {
+    void countAnonymous() throws CommandFailed {
         anonymous.take();
     }
 
-    void countAuthenticated() throws CommandFailed, InterruptedException {
+    void countAuthenticated() throws CommandFailed {
         authenticated.take();
     }
 
@@ -104,13 +105,13 @@ final class Admission {
             limit = new RateLimit(burst, interval, System.nanoTime());
         }
 
-        void take() throws CommandFailed, InterruptedException {
+        void take() throws CommandFailed {
             synchronized (this) {
                 if (limit.tryTake(System.nanoTime())) {
                     return;
                 }
             }
-            Thread.sleep(REFUSAL_DELAY);
+            LockSupport.parkNanos(REFUSAL_DELAY.toNanos());
             throw new CommandFailed(Code.THROTTLED, "too many requests per second")
                     .advise("try again in 1 s");
         }

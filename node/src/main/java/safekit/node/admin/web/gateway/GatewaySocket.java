@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import safekit.node.disk.FileTree;
@@ -33,7 +34,7 @@ final class GatewaySocket implements AutoCloseable {
     private final GatewayConnection.Shared shared;
     private final Set<GatewayConnection> connections = ConcurrentHashMap.newKeySet();
 
-    /** Handlers block in native code, so they get platform threads. */
+    /** Each connection has a thread that reads, and another while it is answered. */
     private final ExecutorService workers =
             Executors.newCachedThreadPool(
                     Thread.ofPlatform().name("web request").daemon().factory());
@@ -96,13 +97,16 @@ final class GatewaySocket implements AutoCloseable {
             return;
         }
         connections.add(connection);
-        Thread.ofVirtual()
-                .name("read web")
-                .start(
-                        () -> {
-                            connection.serve();
-                            connections.remove(connection);
-                        });
+        try {
+            workers.execute(
+                    () -> {
+                        connection.serve();
+                        connections.remove(connection);
+                    });
+        } catch (RejectedExecutionException | OutOfMemoryError noThread) {
+            connections.remove(connection);
+            connection.turnAway();
+        }
     }
 
     private void check() {

@@ -69,10 +69,6 @@ final class ServiceRequests {
                 ended = exchange.awaitEnd(LONG_WAIT);
             }
             return 0;
-        } catch (CommandFailed | InterruptedException | RuntimeException e) {
-            throw e;
-        } catch (Exception closing) {
-            throw new IOException(closing);
         }
     }
 

@@ -1,5 +1,6 @@
 package safekit.node.admin.web.gateway;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Supplier;
@@ -27,7 +28,7 @@ public final class WebGateway implements AutoCloseable {
     /** Learns where safewebserver listens, which is true until the result is closed. */
     @FunctionalInterface
     public interface Presence {
-        AutoCloseable announce(int port, @Nullable String relayToken, @Nullable String failure);
+        Closeable announce(int port, @Nullable String relayToken, @Nullable String failure);
     }
 
     private final Path path;
@@ -136,7 +137,7 @@ public final class WebGateway implements AutoCloseable {
 
     /** Strangers have a rate limit of their own, so that they cannot use up that of users. */
     private Identity identify(Exchange exchange, boolean isActivity)
-            throws IOException, CommandFailed, InterruptedException {
+            throws IOException, CommandFailed {
         Identity identity;
         try {
             identity = authenticator.identify(exchange, isActivity);

@@ -1,5 +1,6 @@
 package safekit.node.admin.web.service;
 
+import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,7 +34,7 @@ public final class WebPresence {
     }
 
     /** Records a report of the service, which holds until the result is closed. */
-    public synchronized AutoCloseable announce(
+    public synchronized Closeable announce(
             int port, @Nullable String relayToken, @Nullable String failure) {
         var key = new Object();
         open.put(key, new Announcement(port, relayToken, failure));
