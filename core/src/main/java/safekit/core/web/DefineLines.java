@@ -53,7 +53,10 @@ public final class DefineLines {
     /** A definition, whose value is empty if the line has none. */
     record Define(String value, int line) {}
 
-    /** The definitions by their names in lower case. The last line of a name wins. */
+    /**
+     * The definitions by their names in lower case. The last line of a name wins, except that the
+     * values of ServerAlias are joined with blanks.
+     */
     static Map<String, Define> read(String text) throws InvalidLine {
         var defines = new HashMap<String, Define>();
         var conditions = new ArrayDeque<Boolean>();
@@ -70,9 +73,13 @@ public final class DefineLines {
                 }
             } else if (DEFINE.matcher(line).matches() && !conditions.contains(false)) {
                 List<String> words = words(line, number);
-                defines.put(
-                        key(words.get(1)),
-                        new Define(words.size() > 2 ? words.get(2) : "", number));
+                String name = key(words.get(1));
+                String value = words.size() > 2 ? words.get(2) : "";
+                Define former = defines.get(name);
+                if (former != null && name.equals(key("ServerAlias"))) {
+                    value = former.value() + " " + value;
+                }
+                defines.put(name, new Define(value, number));
             }
         }
         if (!conditions.isEmpty()) {

@@ -20,12 +20,19 @@ import org.jspecify.annotations.Nullable;
  * @param established whether the lineage has become the cluster's own, which makes it win against
  *     one that has not
  * @param founder the position in cluster.xml of the node that brought the lineage into the cluster,
- *     or {@link #NO_FOUNDER}; among equals the lowest position wins
+ *     or {@link #NO_FOUNDER}; among equals the lowest position wins. It is 0 for a lineage that was
+ *     started inside the cluster, on whichever node.
+ * @param startedMillis when the lineage was started inside the cluster, or 0 if it was brought from
+ *     outside; among those with the same founder the earliest wins
  */
 public record SharedState(
-        String lineage, boolean established, int founder, Map<String, Entry> entries) {
+        String lineage,
+        boolean established,
+        int founder,
+        long startedMillis,
+        Map<String, Entry> entries) {
     public static final int NO_FOUNDER = Integer.MAX_VALUE;
-    public static final SharedState EMPTY = new SharedState("", false, NO_FOUNDER, Map.of());
+    public static final SharedState EMPTY = new SharedState("", false, NO_FOUNDER, 0, Map.of());
 
     /** The greatest is the winner. At the same version a removal wins. */
     private static final Comparator<Entry> RECENCY =
@@ -38,6 +45,7 @@ public record SharedState(
             Comparator.comparing((SharedState state) -> !state.isEmpty())
                     .thenComparing(SharedState::established)
                     .thenComparing(SharedState::founder, Comparator.reverseOrder())
+                    .thenComparing(SharedState::startedMillis, Comparator.reverseOrder())
                     .thenComparing(SharedState::lineage);
 
     /**
@@ -84,23 +92,36 @@ public record SharedState(
         long newest = entries.values().stream().mapToLong(Entry::version).max().orElse(0);
         var changed = new TreeMap<>(entries);
         changed.put(key, new Entry(Math.max(newest + 1, nowMillis), value));
-        return new SharedState(lineage, established, founder, changed);
+        return new SharedState(lineage, established, founder, startedMillis, changed);
     }
 
     /** The same entries as a new lineage that belongs to no cluster. */
     public SharedState forked(String newLineage) {
-        return new SharedState(newLineage, false, NO_FOUNDER, entries);
+        return new SharedState(newLineage, false, NO_FOUNDER, 0, entries);
+    }
+
+    /** The same entries as a new lineage that a member of a cluster starts. */
+    public SharedState startedInCluster(String newLineage, long nowMillis) {
+        return new SharedState(newLineage, false, 0, nowMillis, entries);
+    }
+
+    /**
+     * This state for a node that may have moved to another cluster. It loses against the state of
+     * that cluster, but is still merged entry by entry with those of the node's former peers.
+     */
+    public SharedState demoted() {
+        return forked(lineage);
     }
 
     /** This state as the node at this position of cluster.xml presents it to the others. */
     public SharedState introducedBy(int position) {
         return isEmpty() || founder != NO_FOUNDER
                 ? this
-                : new SharedState(lineage, established, position, entries);
+                : new SharedState(lineage, established, position, startedMillis, entries);
     }
 
     public SharedState asEstablished() {
-        return isEmpty() ? this : new SharedState(lineage, true, founder, entries);
+        return isEmpty() ? this : new SharedState(lineage, true, founder, startedMillis, entries);
     }
 
     public SharedState merge(SharedState other) {
@@ -115,6 +136,7 @@ public record SharedState(
                 lineage,
                 established || other.established,
                 Math.min(founder, other.founder),
+                Math.max(startedMillis, other.startedMillis),
                 merged);
     }
 

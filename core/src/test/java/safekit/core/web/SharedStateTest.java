@@ -40,6 +40,16 @@ class SharedStateTest {
     }
 
     @Test
+    void of_two_lineages_started_in_the_cluster_the_earlier_one_wins() {
+        SharedState first = BASE.startedInCluster("a", 1000).introducedBy(1);
+        SharedState second = BASE.startedInCluster("z", 2000).introducedBy(0);
+
+        assertThat(first.merge(second)).isEqualTo(first);
+        assertThat(second.merge(first)).isEqualTo(first);
+        assertThat(first.merge(second.asEstablished()).lineage()).isEqualTo("z");
+    }
+
+    @Test
     void nodes_agree_once_all_have_met() {
         var random = new Random(1);
         for (int run = 0; run < 300; run++) {

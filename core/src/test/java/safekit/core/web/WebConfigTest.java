@@ -123,4 +123,19 @@ class WebConfigTest {
         assertThatExceptionOfType(InvalidLine.class)
                 .isThrownBy(() -> DefineLines.with("", "bindpwd", "x\nDefine httpadmin"));
     }
+
+    @Test
+    void server_aliases_add_up_while_other_names_take_their_last_line() throws InvalidLine {
+        WebConfig config =
+                WebConfig.parse(
+                        """
+                        Define ServerAlias "a.example b.example"
+                        Define httpsport 1
+                        Define serveralias c.example
+                        Define httpsport 2
+                        """);
+
+        assertThat(config.value("ServerAlias")).isEqualTo("a.example b.example c.example");
+        assertThat(config.httpsPort()).isEqualTo(2);
+    }
 }

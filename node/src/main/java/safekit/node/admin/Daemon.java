@@ -293,6 +293,7 @@ final class Daemon implements AutoCloseable {
                         System.Logger.Level.ERROR,
                         "the cluster is not used yet: {0}",
                         e.sentence());
+                web.clusterWaiting(cluster.waiting());
                 listener.listen(cluster.waiting());
             }
             Future<?> _ = later.schedule(this::loadLater, 1, TimeUnit.SECONDS);

@@ -76,6 +76,11 @@ final class WebParts implements AutoCloseable {
         certificates.refresh();
     }
 
+    /** Called at boot with the stored cluster if this machine has none of its addresses. */
+    void clusterWaiting(@Nullable Cluster waiting) {
+        entries.clusterWaiting(waiting);
+    }
+
     /** Called when a node may have come online or gone offline. Does not block. */
     void membersChanged() {
         entries.membersChanged();

@@ -64,7 +64,15 @@ public final class AccountHandlers {
                 });
         call.step("Added the user %s with the role %s".formatted(name, user.role()));
         if (method != WebConfig.Authentication.FILE) {
-            call.warn("This password is not used until httpd.conf has the line: Define usefile");
+            String edit =
+                    switch (method) {
+                        case LDAP -> "replace 'Define useldap' with 'Define usefile'";
+                        case OPENID -> "replace 'Define useopenid' with 'Define usefile'";
+                        default -> "add the line 'Define usefile'";
+                    };
+            call.warn(
+                    "This password is not used until you %s in httpd.conf and run: safekit webserver restart"
+                            .formatted(edit));
         }
         entries.distribute(call);
     }

@@ -120,7 +120,7 @@ final class ConfFiles {
 
     /**
      * Starts from empty files if this node has given up its own lineage, or if all files are gone,
-     * as after a reinstallation. Their absence must not remove the users of the whole cluster.
+     * as after a reinstallation. Their absence must not remove the cluster's users and settings.
      */
     private void prepare() throws IOException {
         EntryStore.Stored stored = store.read();
@@ -140,7 +140,7 @@ final class ConfFiles {
                 discard(UserFiles.GROUP_FILE);
             }
             store.written(kept);
-        } else if (!userEntries(stored.inFiles()).isEmpty()
+        } else if (!stored.inFiles().isEmpty()
                 && NAMES.stream().allMatch(name -> Files.notExists(directory.resolve(name)))) {
             store.written(Map.of());
         }

@@ -9,6 +9,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import safekit.core.web.SharedState;
@@ -27,6 +28,7 @@ final class EntryStore {
     private static final int MAX_BYTES = 900_000;
 
     private final Path file;
+    private final BooleanSupplier inCluster;
     private @Nullable Stored stored;
 
     /**
@@ -44,8 +46,13 @@ final class EntryStore {
     /** What nodes send to each other. */
     public record Message(int format, SharedState shared) {}
 
-    EntryStore(Path file) {
+    /**
+     * @param inCluster whether this node has a cluster; it is called with the lock of the store
+     *     held, so it must take no lock
+     */
+    EntryStore(Path file, BooleanSupplier inCluster) {
         this.file = file;
+        this.inCluster = inCluster;
     }
 
     Path file() {
@@ -84,13 +91,17 @@ final class EntryStore {
         SharedState _ = update(state -> with(state, keys, values));
     }
 
-    private static SharedState with(
-            SharedState state, Iterable<String> keys, Map<String, String> values) {
+    private SharedState with(SharedState state, Iterable<String> keys, Map<String, String> values) {
         SharedState next = state;
         for (String key : keys) {
             next = next.with(key, values.get(key), System.currentTimeMillis());
         }
-        return next.isEmpty() && !next.entries().isEmpty() ? next.forked(newLineage()) : next;
+        if (!next.isEmpty() || next.entries().isEmpty()) {
+            return next;
+        }
+        return inCluster.getAsBoolean()
+                ? next.startedInCluster(newLineage(), System.currentTimeMillis())
+                : next.forked(newLineage());
     }
 
     /** Makes these entries of the configuration files shared entries, in one write. */

@@ -13,14 +13,15 @@ import safekit.api.Problem;
 import safekit.api.account.EncodedEntries;
 import safekit.api.catalog.AccountOperations;
 import safekit.api.catalog.ClusterOperations;
+import safekit.core.web.SharedState;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.cluster.Cluster;
 import safekit.node.home.Home;
 import safekit.node.local.Reporter;
 
 /**
- * Named values that are the same on all nodes of the cluster. {@link safekit.core.web.SharedState}
- * has the rule by which they are merged. Thread-safe.
+ * Named values that are the same on all nodes of the cluster. {@link SharedState} has the rule by
+ * which they are merged. Thread-safe.
  */
 public final class SharedEntries implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(SharedEntries.class.getName());
@@ -37,7 +38,7 @@ public final class SharedEntries implements AutoCloseable {
 
     /** Contacts no node by itself before {@link #start}. */
     public SharedEntries(Home home, Peers peers) {
-        store = new EntryStore(home.var().resolve("webconf/shared.json"));
+        store = new EntryStore(home.var().resolve("webconf/shared.json"), () -> cluster != null);
         exchange = new EntryExchange(store, peers, this::notifyListeners);
     }
 
@@ -104,13 +105,24 @@ public final class SharedEntries implements AutoCloseable {
         Cluster former = cluster;
         cluster = next;
         try {
-            if (next == null || (former != null && !continues(former, next))) {
+            if (next == null) {
                 store.leaveCluster();
+            } else if (former != null && !continues(former, next)) {
+                // Either another cluster, or the same one with a new key and new addresses.
+                SharedState _ = store.update(SharedState::demoted);
             }
         } catch (IOException e) {
             LOG.log(System.Logger.Level.ERROR, "web accounts: {0}", e.getMessage());
         }
         exchange.forgetNodes();
+    }
+
+    /**
+     * Called at boot with the stored cluster if this machine has none of its addresses, so that
+     * {@link #clusterChanged} notices a move to another cluster.
+     */
+    public void clusterWaiting(@Nullable Cluster waiting) {
+        cluster = waiting;
     }
 
     /** Whether the cluster keeps its key or one of the other nodes. */

@@ -232,4 +232,31 @@ class AccountsTest {
 
         assertThat(accounts.byPassword("old", "pässword")).isNotNull();
     }
+
+    @Test
+    void a_lost_httpd_conf_is_restored_when_there_are_no_user_files() throws Exception {
+        node.write("httpd.conf", "Define useldap\n");
+        accounts.reload();
+        Files.delete(node.file("httpd.conf"));
+
+        accounts.reload();
+
+        assertThat(node.entries.get("httpd.conf")).isEqualTo("Define useldap\n");
+        assertThat(node.read("httpd.conf")).isEqualTo("Define useldap\n");
+    }
+
+    @Test
+    void user_add_names_the_line_that_keeps_the_password_from_being_used() throws Exception {
+        node.write("httpd.conf", "Define useldap\n");
+        add("ann", "Admin", "12345678");
+        node.write("httpd.conf", "Define useopenid\n");
+        add("bob", "Admin", "12345678");
+        node.write("httpd.conf", "Define plainhttp\nDefine httpadmin\n");
+        add("eve", "Admin", "12345678");
+
+        assertThat(node.warnings).hasSize(3);
+        assertThat(node.warnings.get(0)).contains("replace 'Define useldap' with 'Define usefile'");
+        assertThat(node.warnings.get(1)).contains("replace 'Define useopenid' with");
+        assertThat(node.warnings.get(2)).contains("add the line 'Define usefile'");
+    }
 }

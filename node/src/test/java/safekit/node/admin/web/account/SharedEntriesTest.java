@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static safekit.node.admin.web.account.AccountsTest.APR1;
 
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -13,7 +14,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.api.Role;
+import safekit.core.config.cluster.ClusterReader;
 import safekit.node.admin.web.account.TestCluster.Node;
+import safekit.node.cluster.Cluster;
+import safekit.node.cluster.ClusterFiles;
 
 /** How the accounts of several nodes come to agree. */
 class SharedEntriesTest {
@@ -58,6 +62,26 @@ class SharedEntriesTest {
                     .as(node.name)
                     .isEqualTo(lines("user-" + winner.name));
         }
+    }
+
+    /** A cluster of nodes given as NAME=ADDRESS, whose key repeats one byte. */
+    private static Cluster applied(String ownNode, int keyByte, String... nodes) {
+        String xml =
+                Stream.of(nodes)
+                        .map(node -> "<node name='%s'/>".formatted(node.replace("=", "' addr='")))
+                        .collect(
+                                Collectors.joining(
+                                        "",
+                                        "<cluster><lans><lan name='default'>",
+                                        "</lan></lans></cluster>"));
+        byte[] key = new byte[32];
+        Arrays.fill(key, (byte) keyByte);
+        var files = ClusterFiles.Applied.of(xml, key, 0, false);
+        return new Cluster(
+                ClusterReader.read("cluster.xml", xml).usable(),
+                ownNode,
+                files.signature(),
+                files.key());
     }
 
     @Test
@@ -238,5 +262,65 @@ class SharedEntriesTest {
 
         assertThat(a.warnings).singleElement().asString().contains("after its upgrade");
         assertAllHaveThoseOf(a, c);
+    }
+
+    @Test
+    void a_new_key_with_a_new_address_of_the_peer_brings_nothing_back() throws Exception {
+        cluster.configure("a", "b");
+        b.entries.clusterChanged(applied("b", 1, "a=192.0.2.1", "b=192.0.2.2"));
+        b.entries.put("ca", "old");
+        setUsers(b, "ann", "bob");
+        a.distribute();
+        a.off = true;
+        b.entries.put("ca", "new");
+        setUsers(b, "ann");
+
+        b.entries.clusterChanged(applied("b", 2, "a=192.0.2.9", "b=192.0.2.2"));
+        a.off = false;
+        a.distribute();
+
+        for (Node node : new Node[] {a, b}) {
+            assertThat(node.accounts.users()).containsOnlyKeys("ann");
+            assertThat(node.entries.get("ca")).isEqualTo("new");
+            assertThat(node.accounts.problems()).isEmpty();
+        }
+    }
+
+    @Test
+    void a_node_that_boots_with_a_new_address_in_another_cluster_adds_nothing() throws Exception {
+        cluster.configure("c");
+        setUp(c);
+        cluster.configure("a", "b");
+        setUp(b);
+        Node moved = cluster.node("c");
+        moved.entries.clusterWaiting(applied("", 1, "c=198.51.100.3"));
+
+        cluster.configure("a", "b", "c");
+        moved.entries.clusterChanged(applied("c", 2, "a=192.0.2.1", "b=192.0.2.2", "c=192.0.2.3"));
+        moved.distribute();
+
+        assertAllHaveThoseOf(b, a, b, moved);
+    }
+
+    @Test
+    void a_second_setup_in_a_cluster_loses_against_the_first() throws Exception {
+        cluster.configure("a", "b");
+        for (Node node : new Node[] {a, b}) {
+            node.entries.clusterChanged(applied(node.name, 1, "a=192.0.2.1", "b=192.0.2.2"));
+        }
+        a.off = true;
+        setUp(b);
+        long first = System.currentTimeMillis();
+        while (System.currentTimeMillis() == first) {
+            Thread.onSpinWait();
+        }
+        b.off = true;
+        a.off = false;
+        setUp(a);
+
+        b.off = false;
+        a.distribute();
+
+        assertAllHaveThoseOf(b, a, b);
     }
 }
