@@ -78,6 +78,9 @@ public final class Main {
             area.measure(report, request);
         } catch (AssertionError | RuntimeException failure) {
             System.err.println("The measurement failed: " + failure);
+            if (failure.getCause() != null) {
+                System.err.println("Cause: " + failure.getCause());
+            }
             return false;
         }
         load(report);
