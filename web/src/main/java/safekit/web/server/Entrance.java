@@ -57,6 +57,17 @@ final class Entrance extends Handler.Abstract {
         // Waiting for safeadmin is not the client's fault. Blocked reads and writes still time out.
         request.addIdleTimeoutListener(_ -> false);
         addSecurityHeaders(response);
+        if (Thread.currentThread().isVirtual()) {
+            answer(request, response, callback);
+        } else {
+            // A request that arrives with the end of the TLS handshake comes on one of Jetty's few
+            // platform threads. Event streams would occupy them all.
+            Thread.startVirtualThread(() -> answer(request, response, callback));
+        }
+        return true;
+    }
+
+    private void answer(Request request, Response response, Callback callback) {
         try {
             serve(request, response);
             callback.succeeded();
@@ -75,7 +86,6 @@ final class Entrance extends Handler.Abstract {
             }
             fail(request, response, callback, JettyErrors.problem(status));
         }
-        return true;
     }
 
     private void serve(Request request, Response response) throws HttpProblem, IOException {

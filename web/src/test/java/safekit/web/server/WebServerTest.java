@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static safekit.web.server.RunningService.API;
 import static safekit.web.server.RunningService.problem;
 
+import java.io.ByteArrayOutputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -14,7 +18,9 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
@@ -65,6 +71,60 @@ class WebServerTest extends ServiceTestBase {
 
     private static HttpRequest.Builder request(int port, String path) {
         return HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + port + path));
+    }
+
+    /** Holds its output back until it reads, so that the server receives it in one piece. */
+    private static final class CorkedSocket extends Socket {
+        private final ByteArrayOutputStream held = new ByteArrayOutputStream();
+
+        CorkedSocket(int port) throws IOException {
+            super(InetAddress.getLoopbackAddress(), port);
+            setSoTimeout(20_000);
+        }
+
+        @Override
+        public OutputStream getOutputStream() {
+            return held;
+        }
+
+        @Override
+        public InputStream getInputStream() throws IOException {
+            OutputStream out = super.getOutputStream();
+            return new FilterInputStream(super.getInputStream()) {
+                @Override
+                public int read(byte[] bytes, int offset, int length) throws IOException {
+                    held.writeTo(out);
+                    held.reset();
+                    return super.read(bytes, offset, length);
+                }
+            };
+        }
+    }
+
+    @Test
+    void streams_that_arrive_with_the_tls_handshake_do_not_use_up_the_threads() throws Exception {
+        var identity = TestIdentity.create();
+        int port = useHttps(identity);
+        daemon.on("events", ScriptedDaemon.Call::accept);
+        String request = "GET " + API + "/events HTTP/1.1\r\nHost: node1\r\n\r\n";
+        var open = new ArrayList<Socket>();
+        try {
+            while (open.size() < 12) {
+                open.add(new CorkedSocket(port));
+                Socket tls =
+                        identity.trust()
+                                .getSocketFactory()
+                                .createSocket(open.getLast(), "node1", port, true);
+                tls.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+                assertThat(tls.getInputStream().readNBytes(12))
+                        .asString(StandardCharsets.US_ASCII)
+                        .isEqualTo("HTTP/1.1 200");
+            }
+        } finally {
+            for (Socket socket : open) {
+                socket.close();
+            }
+        }
     }
 
     @Test
