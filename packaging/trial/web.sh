@@ -45,7 +45,7 @@ log_in() { # host
 check_confinement() { # host
     local status exposure
     status=$(on "$1" cat "/proc/$(web_process "$1")/status")
-    [ "$(on "$1" ps -o user:20=,supgrp:40=,ni= -p "$(web_process "$1")" | xargs)" = 'safekit-web safekit-web 10' ] ||
+    [ "$(on "$1" ps -o user:20=,supgrp:40=,ni= -p "$(web_process "$1")" | xargs)" = 'safekit-web safekit-web 5' ] ||
         fail "the web service has the wrong user, groups or priority: $status"
     grep -qx 'CapBnd:.0*' <<<"$status" || fail "the web service can have capabilities"
     grep VmRSS <<<"$status"

@@ -45,6 +45,8 @@ class TidyTest {
                     "RunningScript.java", "nothing tells the end of a process group",
                     "Client.java", "it prints a dot per second while it waits",
                     "StatusWatch.java", "status --watch refreshes once per second",
+                    "Listener.java", "the web service may use virtual threads (decision 051)",
+                    "LiveOutput.java", "the web service may use virtual threads (decision 051)",
                     "TestNetwork.java", "passes on whatever a test's own code threw");
 
     private static void ban(String regex, String replacement) {
