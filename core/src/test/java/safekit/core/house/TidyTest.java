@@ -47,6 +47,7 @@ class TidyTest {
                     "StatusWatch.java", "status --watch refreshes once per second",
                     "Listener.java", "the web service may use virtual threads (decision 051)",
                     "LiveOutput.java", "the web service may use virtual threads (decision 051)",
+                    "Entrance.java", "the web service may use virtual threads (decision 051)",
                     "TestNetwork.java", "passes on whatever a test's own code threw");
 
     private static void ban(String regex, String replacement) {

@@ -263,7 +263,7 @@ class GatewayRequestTest {
                         return raw.read(ByteBuffer.allocate(100));
                     }
                 };
-        try (var senders = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (var senders = Executors.newCachedThreadPool()) {
             for (Future<Integer> answer : senders.invokeAll(Collections.nCopies(350, sender))) {
                 assertThat(answer.get()).isPositive();
             }
