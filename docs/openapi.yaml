@@ -7164,6 +7164,10 @@ components:
         job:
           type: integer
           format: int64
+        diagnostics:
+          type: array
+          items:
+            type: string
       required:
       - type
       - title

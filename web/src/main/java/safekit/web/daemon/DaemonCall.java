@@ -25,7 +25,7 @@ import safekit.web.http.Json;
 public final class DaemonCall implements AutoCloseable {
     private static final byte[] PROBLEM = "{\"problem\":".getBytes(StandardCharsets.UTF_8);
     private static final int MAX_LINE_BYTES = 2 << 20;
-    private static final int MAX_ERROR_BYTES = 4096;
+    private static final int MAX_ERROR_BYTES = 32 << 10;
 
     private final Safeadmin safeadmin;
     private final ByteBuffer request;
@@ -214,7 +214,10 @@ public final class DaemonCall implements AutoCloseable {
             return json;
         }
         if (json.length > 0 && json[0] == '{') {
-            throw new HttpProblem(Json.readAnswer(Failure.class, json).problem());
+            Problem problem = Json.readAnswer(Failure.class, json).problem();
+            String printed = errors.toString(StandardCharsets.UTF_8);
+            String earlier = printed.replace("Error: " + problem.text() + "\n", "");
+            throw new HttpProblem(problem).withDiagnostics(earlier.lines().toList());
         }
         throw unexplained();
     }

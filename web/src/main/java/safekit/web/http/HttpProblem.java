@@ -13,9 +13,10 @@ public final class HttpProblem extends Exception {
     private final int status;
     private final transient Problem problem;
     private final @Nullable Long job;
+    private final transient List<String> diagnostics;
 
     public HttpProblem(int status, Code code, String message) {
-        this(status, Problem.of(code, message), null);
+        this(status, Problem.of(code, message), null, List.of());
     }
 
     public HttpProblem(Code code, String message) {
@@ -23,14 +24,15 @@ public final class HttpProblem extends Exception {
     }
 
     public HttpProblem(Problem problem) {
-        this(statusOf(problem.code()), problem, null);
+        this(statusOf(problem.code()), problem, null, List.of());
     }
 
-    private HttpProblem(int status, Problem problem, @Nullable Long job) {
+    private HttpProblem(int status, Problem problem, @Nullable Long job, List<String> diagnostics) {
         super(problem.text(), null, false, false);
         this.status = status;
         this.problem = problem;
         this.job = job;
+        this.diagnostics = diagnostics;
     }
 
     public static HttpProblem invalid(String message) {
@@ -38,7 +40,7 @@ public final class HttpProblem extends Exception {
     }
 
     public static HttpProblem ofJob(long job, Problem problem) {
-        return new HttpProblem(statusOf(problem.code()), problem, job);
+        return new HttpProblem(statusOf(problem.code()), problem, job, List.of());
     }
 
     public static int statusOf(Code code) {
@@ -74,7 +76,12 @@ public final class HttpProblem extends Exception {
 
     private HttpProblem with(String cause, String advice, List<String> commands) {
         var changed = new Problem(problem.code(), problem.message(), cause, advice, commands);
-        return new HttpProblem(status, changed, job);
+        return new HttpProblem(status, changed, job, diagnostics);
+    }
+
+    /** This problem with the lines that the operation has printed, such as configuration errors. */
+    public HttpProblem withDiagnostics(List<String> lines) {
+        return new HttpProblem(status, problem, job, lines);
     }
 
     public int status() {
@@ -101,6 +108,7 @@ public final class HttpProblem extends Exception {
                 problem.cause(),
                 problem.advice().strip(),
                 problem.nextSteps(),
-                job);
+                job,
+                diagnostics.isEmpty() ? null : diagnostics);
     }
 }

@@ -13,6 +13,7 @@ import safekit.api.Problem;
  * @param correction what to do next; may be empty
  * @param commands the commands that the correction mentions
  * @param job the id of the job that has failed
+ * @param diagnostics the errors, warnings and script output that preceded the failure
  */
 public record ProblemDetails(
         String type,
@@ -24,6 +25,7 @@ public record ProblemDetails(
         String cause,
         String correction,
         List<String> commands,
-        @Nullable Long job) {
+        @Nullable Long job,
+        @Nullable List<String> diagnostics) {
     public static final String MEDIA_TYPE = "application/problem+json";
 }

@@ -1,12 +1,15 @@
 package safekit.web.rest;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Arguments;
 import safekit.api.Common;
 import safekit.api.Problem;
 import safekit.api.catalog.JobOperations;
+import safekit.api.job.JobReport;
 import safekit.api.job.JobSummary;
 import safekit.web.daemon.DaemonCall;
 import safekit.web.daemon.Safeadmin;
@@ -21,7 +24,22 @@ public final class Jobs {
     private static final Logger LOG = Logger.getLogger(Jobs.class.getName());
 
     /** The members of a job report that determine the response. */
-    public record Outcome(@Nullable JobSummary job, @Nullable Problem problem) {}
+    public record Outcome(
+            @Nullable JobSummary job,
+            @Nullable Problem problem,
+            @Nullable List<JobReport.Step> steps,
+            @Nullable String output) {
+        List<String> diagnostics() {
+            Stream<String> warnings =
+                    steps == null
+                            ? Stream.empty()
+                            : steps.stream()
+                                    .filter(JobReport.Step::warning)
+                                    .map(JobReport.Step::text);
+            return Stream.concat(warnings, output == null ? Stream.empty() : output.lines())
+                    .toList();
+        }
+    }
 
     private Jobs() {}
 
@@ -57,7 +75,8 @@ public final class Jobs {
         }
         Outcome outcome = Json.readAnswer(Outcome.class, report);
         if (outcome.problem() != null) {
-            throw HttpProblem.ofJob(job.id(), outcome.problem());
+            throw HttpProblem.ofJob(job.id(), outcome.problem())
+                    .withDiagnostics(outcome.diagnostics());
         }
         boolean running =
                 outcome.job() == null || outcome.job().state() == JobSummary.State.RUNNING;

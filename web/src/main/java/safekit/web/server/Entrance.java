@@ -57,13 +57,11 @@ final class Entrance extends Handler.Abstract {
         // Waiting for safeadmin is not the client's fault. Blocked reads and writes still time out.
         request.addIdleTimeoutListener(_ -> false);
         addSecurityHeaders(response);
-        if (Thread.currentThread().isVirtual()) {
-            answer(request, response, callback);
-        } else {
-            // A request that arrives with the end of the TLS handshake comes on one of Jetty's few
-            // platform threads. Event streams would occupy them all.
-            Thread.startVirtualThread(() -> answer(request, response, callback));
-        }
+        // Answering blocks, for as long as a stream lasts, so it must not take a thread of Jetty.
+        Thread.ofVirtual()
+                .name("request")
+                .uncaughtExceptionHandler((_, error) -> callback.failed(error))
+                .start(() -> answer(request, response, callback));
         return true;
     }
 

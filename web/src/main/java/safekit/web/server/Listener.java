@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Objects;
-import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.eclipse.jetty.alpn.server.ALPNServerConnectionFactory;
@@ -84,7 +83,6 @@ final class Listener implements AutoCloseable {
         var threads = new QueuedThreadPool(8, 3);
         threads.setName("jetty");
         threads.setReservedThreads(0);
-        threads.setVirtualThreadsExecutor(Executors.newVirtualThreadPerTaskExecutor());
         var buffers =
                 new ArrayByteBufferPool(
                         0, 2048, 32 << 10, 64, POOLED_BUFFER_BYTES, POOLED_BUFFER_BYTES);

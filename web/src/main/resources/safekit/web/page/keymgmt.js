@@ -2,19 +2,18 @@
 
 const element = (id) => document.getElementById(id);
 
-/** Returns the result of a request, after waiting for its job if it has one. */
 async function request(method, ...segments) {
   const path = ["/api/v1.0/apikey", ...segments.map(encodeURIComponent)].join("/");
-  const response = await fetch(method === "GET" ? path : path + "?wait=30", { method });
+  const response = await fetch(path, { method });
   const body = await response.json();
   if (!response.ok) {
     throw new Error([body.detail, body.cause, body.correction].filter(Boolean).join(": "));
   }
-  if (response.status === 202) {
-    throw new Error(`the action is still running as job ${body.job.id}`);
-  }
-  return body.job ? body.result : body;
+  return body;
 }
+
+/** The message, followed by the warnings about nodes that were not reached. */
+const report = (message, result) => [message, ...(result.diagnostics ?? [])].join(" ");
 
 /** Runs an action, shows the message that it returns, and reloads the list. */
 async function run(action) {
@@ -40,15 +39,13 @@ function row(key) {
   result.insertCell().textContent = key.role;
   result.insertCell().append(
     button("Copy to all nodes", async () => {
-      await request("POST", "push", key.name);
-      return `The key ${key.name} was sent to the other nodes.`;
+      return report(`The key ${key.name} was sent.`, await request("POST", "push", key.name));
     }),
     button("Delete", async () => {
       if (!confirm(`Delete the key ${key.name}? Programs that use it lose their access.`)) {
         return "";
       }
-      await request("DELETE", key.name);
-      return `The key ${key.name} was deleted.`;
+      return report(`The key ${key.name} was deleted.`, await request("DELETE", key.name));
     }),
   );
   return result;

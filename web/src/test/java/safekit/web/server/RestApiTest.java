@@ -104,7 +104,35 @@ class RestApiTest extends ServiceTestBase {
                                 "gone",
                                 "run a",
                                 List.of("a"),
+                                null,
                                 null));
+    }
+
+    @Test
+    void a_problem_has_the_errors_that_were_printed_before_it() throws Exception {
+        var invalid = Problem.of(Code.INVALID_CONFIGURATION, "not valid");
+        daemon.on(
+                "confcheck",
+                call -> {
+                    call.send(LocalMessage.Output.of(2, "Error: line 3\n"));
+                    call.fail(invalid);
+                });
+        assertThat(
+                        problem(service.post(DB + "/config/check", ""), 422, invalid.code())
+                                .diagnostics())
+                .containsExactly("Error: line 3");
+
+        JobSummary failed = job(JobSummary.State.FAILED, null).job();
+        var steps =
+                List.of(
+                        new JobReport.Step("T", false, "checking"),
+                        new JobReport.Step("T", true, "line 3"));
+        daemon.answer("-E", job(JobSummary.State.RUNNING, null));
+        daemon.answer("job wait", new JobReport(failed, steps, "script\n", null, null, invalid));
+        assertThat(
+                        problem(service.post(DB + "/config/apply?wait=9", ""), 422, invalid.code())
+                                .diagnostics())
+                .containsExactly("line 3", "script");
     }
 
     @Test
