@@ -106,6 +106,9 @@ class CatalogTest {
             }
             if (plain.isRecord()) {
                 for (RecordComponent each : plain.getRecordComponents()) {
+                    if (each.getName().startsWith("is")) {
+                        faults.add(where + "." + each.getName() + " is dropped by jackson-jr");
+                    }
                     // A job holds the result of any operation.
                     if (plain != JobReport.class || !each.getName().equals("result")) {
                         findNonJson(each.getGenericType(), where + "." + each.getName(), faults);
