@@ -21,7 +21,7 @@ import safekit.lab.product.Pair;
 /** Compares failovers to a node whose web service is under load with those to the idle node. */
 final class WebArea implements PairArea {
     private static final NotesModule MODULE = NotesModule.quick();
-    private static final String PATH = "/api/v1.0/modules/" + NotesModule.NAME + "/state";
+    private static final String PATH = "/api/v1.0/modules/" + NotesModule.NAME;
     private static final Path SCRAPE = Path.of("target/bench/web-metrics.txt");
     private static final int MEMORY_LIMIT_MB = 130;
     private static final int SCRAPES = 15;
@@ -53,6 +53,7 @@ final class WebArea implements PairArea {
         var loaded = idle.newSeries();
         pair.paired();
         Service service = Service.setUp(pair, pair.node2());
+        String _ = service.fetch(PATH); // A refusal ends the run at once.
         var errors = new ArrayList<String>();
         int warmUp = WebLoad.REQUESTS_PER_SECOND * (request.quick() ? 10 : 60);
         try (var load = WebLoad.start(service, PATH, warmUp)) {
