@@ -23,4 +23,7 @@ module safekit.node {
 
     exports safekit.node.home;
     exports safekit.node.store;
+
+    opens safekit.node.admin.web.account to
+            tools.jackson.jr.ob;
 }

@@ -128,8 +128,8 @@ class PackageScriptsTest {
                     .containsExactly(
                             "safekit shutdown",
                             "safekit rfs open -m db",
-                            "systemctl stop safeadmin.service",
-                            "systemctl --quiet disable safeadmin.service",
+                            "systemctl stop safewebserver.service safeadmin.service",
+                            "systemctl --quiet disable safewebserver.service safeadmin.service",
                             "firewallcfg close");
             assertThat(daemon.isAlive()).isFalse();
             assertThat(directory.resolve("var/removed")).exists();
@@ -172,7 +172,9 @@ class PackageScriptsTest {
             assertThat(installation.calls())
                     .containsExactly(
                             "systemctl --quiet enable safeadmin.service",
-                            "systemctl daemon-reload");
+                            "systemctl --quiet enable safewebserver.service",
+                            "systemctl daemon-reload",
+                            "systemctl restart safewebserver.service");
             assertThat(daemon.isAlive()).isTrue();
         } finally {
             daemon.destroy();
