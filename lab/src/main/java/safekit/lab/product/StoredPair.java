@@ -93,7 +93,7 @@ public final class StoredPair implements AutoCloseable {
                 node.host().powerOn();
             }
             node.host().copyIn(Pair.dist(), node.host().disk().resolve("dist"));
-            node.sh("mkdir -p safekit var && cp -a dist/. safekit && rm -r dist && sync -f .")
+            node.sh("mkdir -p safekit var && cp -alf dist/. safekit && rm -r dist && sync -f .")
                     .orThrow();
         }
         Node.boot(nodes);
