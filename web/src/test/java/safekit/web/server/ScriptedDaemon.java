@@ -53,11 +53,15 @@ final class ScriptedDaemon implements AutoCloseable {
                     .orElse("");
         }
 
-        void send(LocalMessage message) {
+        /** Writes all at once, since the service hangs up as soon as it has read a problem. */
+        void send(LocalMessage... messages) {
             try {
-                ByteBuffer bytes = LocalCodec.encode(message);
-                while (bytes.hasRemaining()) {
-                    channel.write(bytes);
+                var buffers = new ByteBuffer[messages.length];
+                for (int i = 0; i < messages.length; i++) {
+                    buffers[i] = LocalCodec.encode(messages[i]);
+                }
+                while (buffers[buffers.length - 1].hasRemaining()) {
+                    channel.write(buffers);
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -72,22 +76,26 @@ final class ScriptedDaemon implements AutoCloseable {
 
         /** Sends a line: a string as it is, anything else as JSON. */
         void emit(Object item) {
+            send(line(item));
+        }
+
+        private static LocalMessage line(Object item) {
             String json =
                     item instanceof String text
                             ? text
                             : new String(Json.write(item), StandardCharsets.UTF_8);
-            send(LocalMessage.Output.of(1, json + "\n"));
+            return LocalMessage.Output.of(1, json + "\n");
         }
 
         void reply(Object result) {
-            emit(result);
-            send(new LocalMessage.Exit(0));
+            send(line(result), new LocalMessage.Exit(0));
         }
 
         void fail(Problem problem) {
-            send(LocalMessage.Output.of(2, "Error: " + problem.text() + "\n"));
-            emit(Map.of("problem", problem));
-            send(new LocalMessage.Exit(1));
+            send(
+                    LocalMessage.Output.of(2, "Error: " + problem.text() + "\n"),
+                    line(Map.of("problem", problem)),
+                    new LocalMessage.Exit(1));
         }
 
         boolean isClosedSoon() throws InterruptedException {
