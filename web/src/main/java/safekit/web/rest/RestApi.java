@@ -101,6 +101,7 @@ public final class RestApi {
     }
 
     private void sendResult(Exchange exchange, ApiRequest request) throws HttpProblem, IOException {
+        byte[] result;
         try (DaemonCall call = call(exchange, request)) {
             if (request.route().isLongRunning()) {
                 call.setTimeout(Duration.ofSeconds(Route.MAX_WAIT_SECONDS + 10));
@@ -120,9 +121,10 @@ public final class RestApi {
             if (data != null) {
                 beginning.writeBytes(data);
             }
-            byte[] result = call.resultAfter(beginning.toByteArray());
-            exchange.send(200, Exchange.JSON, withDiagnostics(result, call.diagnostics()));
+            result = withDiagnostics(call.resultAfter(beginning.toByteArray()), call.diagnostics());
         }
+        // Only now, so that the connection is back in the pool before the client's next request.
+        exchange.send(200, Exchange.JSON, result);
     }
 
     /** Without a job, this is the only place for a warning, such as that a node was not reached. */
