@@ -39,6 +39,13 @@ class FenceTest {
         Files.writeString(directory.resolve("other"), "x");
     }
 
+    /** Other tests mount and unmount elsewhere at the same time. */
+    private long mountsOnDirectory() throws IOException {
+        return MountTable.read().mounts().stream()
+                .filter(mount -> mount.point().equals(directory.toString()))
+                .count();
+    }
+
     private void assertRefused() {
         assertThatThrownBy(this::tryToWrite)
                 .isInstanceOf(FileSystemException.class)
@@ -61,12 +68,11 @@ class FenceTest {
     @Test
     void raising_and_lifting_twice_changes_nothing() throws Exception {
         Fence.raise(directory);
-        int mounts = MountTable.read().mounts().size();
         assertThat(Fence.raise(directory)).isFalse();
-        assertThat(MountTable.read().mounts()).hasSize(mounts);
+        assertThat(mountsOnDirectory()).isOne();
         assertThat(Fence.lift(directory)).isTrue();
         assertThat(Fence.lift(directory)).isFalse();
-        assertThat(MountTable.read().mounts()).hasSize(mounts - 1);
+        assertThat(mountsOnDirectory()).isZero();
     }
 
     @Test
