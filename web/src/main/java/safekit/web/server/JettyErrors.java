@@ -1,6 +1,7 @@
 package safekit.web.server;
 
 import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
@@ -16,6 +17,10 @@ final class JettyErrors implements Request.Handler {
     @Override
     public boolean handle(Request request, Response response, Callback callback) {
         Entrance.addSecurityHeaders(response);
+        // Jetty closes the connection, but announces that only if it has read the request line.
+        if (request.getConnectionMetaData().getHttpVersion() != HttpVersion.HTTP_2) {
+            response.getHeaders().put("Connection", "close");
+        }
         HttpProblem problem = problem(response.getStatus());
         response.write(true, Exchange.prepareError(response, problem, ""), callback);
         return true;

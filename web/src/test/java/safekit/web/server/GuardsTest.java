@@ -68,7 +68,9 @@ class GuardsTest extends ServiceTestBase {
     void oversized_headers_and_bodies_are_refused() throws Exception {
         String filler = "x".repeat(9000);
         problem(service.get(API + "/level", "X-Filler", filler), 431, Code.TOO_LARGE);
-        problem(service.get(API + "/level?" + filler), 414, Code.TOO_LARGE);
+        var longUrl = service.get(API + "/level?" + filler);
+        problem(longUrl, 414, Code.TOO_LARGE);
+        assertThat(longUrl.headers().firstValue("Connection")).hasValue("close");
         problem(service.post("/login", filler), 413, Code.TOO_LARGE);
         problem(service.send("PUT", SET, filler), 413, Code.TOO_LARGE);
         assertThat(
