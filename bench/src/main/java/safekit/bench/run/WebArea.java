@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Random;
+import java.util.function.DoubleSupplier;
 import safekit.bench.cost.Memory;
 import safekit.bench.figures.Figure;
 import safekit.bench.figures.Report;
@@ -14,6 +17,7 @@ import safekit.bench.takeover.Takeovers;
 import safekit.bench.takeover.Takeovers.Cause;
 import safekit.bench.web.Service;
 import safekit.bench.web.WebLoad;
+import safekit.lab.host.Await;
 import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 import safekit.lab.product.Pair;
@@ -25,6 +29,9 @@ final class WebArea implements PairArea {
     private static final Path SCRAPE = Path.of("target/bench/web-metrics.txt");
     private static final int MEMORY_LIMIT_MB = 130;
     private static final int SCRAPES = 15;
+    private static final int CPU_REQUESTS = 2000;
+    private static final String WEB_SERVER = "safekit.web.Main";
+    private static final String ADMIN = "safekit.node.admin.Main";
 
     @Override
     public String name() {
@@ -57,6 +64,7 @@ final class WebArea implements PairArea {
         var errors = new ArrayList<String>();
         int warmUp = WebLoad.REQUESTS_PER_SECOND * (request.quick() ? 10 : 60);
         try (var load = WebLoad.start(service, PATH, warmUp)) {
+            cpu(report, pair.node2(), load);
             errors.addAll(load.errors());
         }
         var rates = new ArrayList<Double>();
@@ -80,6 +88,36 @@ final class WebArea implements PairArea {
         errors.stream().distinct().limit(5).forEach(report::remark);
         scrape(report, service);
         memory(report, pair.node2());
+    }
+
+    /** The CPU time that each process spends on a request, while nothing else happens. */
+    private static void cpu(Report report, Node node, WebLoad load) {
+        var processes = new LinkedHashMap<String, DoubleSupplier>();
+        processes.put("webserver", () -> cpuMillis(node, WEB_SERVER));
+        processes.put("admin", () -> cpuMillis(node, ADMIN));
+        processes.put("module", () -> cpuMillis(node, "safekit.node.module.Main"));
+        processes.put(
+                "client",
+                () -> ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis());
+        processes.forEach(
+                (name, used) -> {
+                    double before = used.getAsDouble();
+                    long first = load.answered();
+                    Await.until(
+                            "the requests are answered",
+                            Duration.ofMinutes(1),
+                            () -> load.answered() - first >= CPU_REQUESTS);
+                    double each =
+                            (used.getAsDouble() - before) / (double) (load.answered() - first);
+                    report.add(Figure.median(name + "_cpu", "us", one(each * 1000), List.of()));
+                });
+    }
+
+    /** From utime and stime, which include threads that have ended. A tick is 10 ms. */
+    private static double cpuMillis(Node node, String mainClass) {
+        long pid = node.host().processes(mainClass).keySet().iterator().next();
+        String ticks = node.sh("awk '{ print $14 + $15 }' /proc/" + pid + "/stat").orThrow().out();
+        return 10 * Double.parseDouble(ticks);
     }
 
     private static double rateDuring(WebLoad load, Runnable work) {
@@ -106,8 +144,8 @@ final class WebArea implements PairArea {
     }
 
     private static void memory(Report report, Node node) {
-        double web = Memory.peak(node.host(), "safekit.web.Main");
-        double admin = Memory.peak(node.host(), "safekit.node.admin.Main");
+        double web = Memory.peak(node.host(), WEB_SERVER);
+        double admin = Memory.peak(node.host(), ADMIN);
         report.add(Figure.median("webserver_peak_rss", "MB", one(web), one(MEMORY_LIMIT_MB)));
         report.add(Figure.median("admin_peak_rss", "MB", one(admin), List.of()));
     }

@@ -22,6 +22,7 @@ import safekit.node.admin.handler.data.QuarantineHandlers;
 import safekit.node.admin.handler.monitoring.LogHandlers;
 import safekit.node.admin.handler.monitoring.MetricsHandlers;
 import safekit.node.admin.handler.monitoring.ProcessHandlers;
+import safekit.node.admin.handler.monitoring.SharedStates;
 import safekit.node.admin.handler.monitoring.StateHandlers;
 import safekit.node.admin.handler.monitoring.StatusHandlers;
 import safekit.node.admin.handler.monitoring.UpgradeHandlers;
@@ -69,7 +70,13 @@ record HandlerParts(
         Supervisor supervisor = services.supervisor();
         problems.addSource("the command log", records::problems);
         status().register(handlers);
-        new StateHandlers(modules, supervisor, states, records, members::refused)
+        new StateHandlers(
+                        modules,
+                        supervisor,
+                        states,
+                        new SharedStates(states::of),
+                        records,
+                        members::refused)
                 .register(handlers);
         new LogHandlers(modules, supervisor, records).register(handlers);
         new WhatIfHandlers(modules, supervisor, states, records).register(handlers);

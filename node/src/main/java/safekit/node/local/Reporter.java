@@ -30,6 +30,11 @@ public interface Reporter {
      */
     boolean isAbandoned();
 
+    /** Sends the items that the work emits in as few messages as possible. */
+    default void batch(Runnable work) {
+        work.run();
+    }
+
     /** The job that receives the reports; null if the operation is no job. */
     default @Nullable JobSummary job() {
         return null;

@@ -164,6 +164,11 @@ public final class DaemonCall implements AutoCloseable {
         return checked(lines.remove());
     }
 
+    /** Whether {@link #nextItem} would return an item that has arrived already. */
+    public boolean hasItem() {
+        return !lines.isEmpty() && isResult(lines.element());
+    }
+
     private void split(byte[] data) throws HttpProblem {
         int start = 0;
         for (int i = 0; i < data.length; i++) {

@@ -1,5 +1,6 @@
 package safekit.web.rest;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
@@ -30,9 +31,7 @@ final class EventStream {
                 call.onAccepted(output::start);
                 for (byte[] item = call.nextItem(); item != null; item = call.nextItem()) {
                     output.start();
-                    String json = new String(item, StandardCharsets.UTF_8);
-                    Matcher id = ID.matcher(json);
-                    output.write(event(id.lookingAt() ? "id: " + id.group(1) + "\n" : "", json));
+                    output.write(events(item, call));
                 }
             } catch (HttpProblem problem) {
                 if (!exchange.hasResponded()) {
@@ -42,6 +41,17 @@ final class EventStream {
                 output.write(event("event: problem\n", new String(json, StandardCharsets.UTF_8)));
             }
         }
+    }
+
+    /** The events for an item and for those that have arrived with it. */
+    private static byte[] events(byte[] first, DaemonCall call) throws HttpProblem {
+        var events = new ByteArrayOutputStream();
+        for (byte[] item = first; item != null; item = call.hasItem() ? call.nextItem() : null) {
+            String json = new String(item, StandardCharsets.UTF_8);
+            Matcher id = ID.matcher(json);
+            events.writeBytes(event(id.lookingAt() ? "id: " + id.group(1) + "\n" : "", json));
+        }
+        return events.toByteArray();
     }
 
     private static byte[] event(String fields, String json) {

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -30,6 +32,13 @@ public final class EventBus implements AutoCloseable {
     /** A subscriber that has gone is noticed with the next event, or else after this time. */
     private static final Duration IDLE = Duration.ofSeconds(30);
 
+    /**
+     * After each batch, a subscriber pauses this long for each other subscriber. However many there
+     * are, they then get about 500 batches a second together, and cannot slow a failover down.
+     */
+    private static final Duration PAUSE = Duration.ofMillis(2);
+
+    private final AtomicInteger subscribers = new AtomicInteger();
     private final EventBuffer buffer = new EventBuffer(CAPACITY, MAX_CHARACTERS);
     private final CountDownLatch opened = new CountDownLatch(1);
     private final AtomicLong clusterChanges = new AtomicLong();
@@ -52,7 +61,8 @@ public final class EventBus implements AutoCloseable {
     }
 
     /**
-     * Passes the events of all nodes to the sink, until the subscriber cancels or safeadmin ends.
+     * Passes the events of all nodes to the sink in batches, until the subscriber cancels or
+     * safeadmin ends.
      *
      * @param after the last id that the subscriber has seen; null to begin with a snapshot
      */
@@ -60,11 +70,23 @@ public final class EventBus implements AutoCloseable {
             @Nullable String after,
             Predicate<Event> filter,
             BooleanSupplier cancelled,
-            Consumer<Event> sink) {
-        stream(
-                buffer.subscribe(after, filter),
-                cancelled,
-                event -> sink.accept(isLocal(event) ? event.withNode(ownNode) : event));
+            Consumer<List<Event>> sink) {
+        subscribers.incrementAndGet();
+        try {
+            stream(
+                    buffer.subscribe(after, filter),
+                    cancelled,
+                    events -> {
+                        sink.accept(events.stream().map(this::withNodeName).toList());
+                        LockSupport.parkNanos(PAUSE.toNanos() * (subscribers.get() - 1));
+                    });
+        } finally {
+            subscribers.decrementAndGet();
+        }
+    }
+
+    private Event withNodeName(Event event) {
+        return isLocal(event) ? event.withNode(ownNode) : event;
     }
 
     /**
@@ -77,16 +99,16 @@ public final class EventBus implements AutoCloseable {
         stream(
                 buffer.subscribe(after, event -> isLocal(event) && event.type() != Event.Type.NODE),
                 () -> cancelled.getAsBoolean() || clusterChanges.get() != changes,
-                sink);
+                events -> events.forEach(sink));
     }
 
     private void stream(
-            Subscription subscription, BooleanSupplier cancelled, Consumer<Event> sink) {
+            Subscription subscription, BooleanSupplier cancelled, Consumer<List<Event>> sink) {
         try {
             opened.await();
             List<Event> events = subscription.next(IDLE);
             while (events != null && !cancelled.getAsBoolean()) {
-                events.forEach(sink);
+                sink.accept(events);
                 events = cancelled.getAsBoolean() ? null : subscription.next(IDLE);
             }
         } catch (InterruptedException e) {

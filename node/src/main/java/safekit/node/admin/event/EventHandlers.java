@@ -45,7 +45,11 @@ public final class EventHandlers {
         if (!module.isEmpty() && bus.buffer().current(e -> module.equals(e.module())).isEmpty()) {
             var _ = modules.required(module);
         }
-        bus.follow(call.find(EventOperations.AFTER_EVENT), filter, call::isAbandoned, items);
+        bus.follow(
+                call.find(EventOperations.AFTER_EVENT),
+                filter,
+                call::isAbandoned,
+                events -> call.batch(() -> events.forEach(items)));
     }
 
     private void nodeEvents(Call call, Consumer<EncodedEvent> items) {

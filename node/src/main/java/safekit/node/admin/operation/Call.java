@@ -176,6 +176,11 @@ public final class Call implements Reporter {
     }
 
     @Override
+    public void batch(Runnable work) {
+        reporter.batch(work);
+    }
+
+    @Override
     public @Nullable JobSummary job() {
         return reporter.job();
     }

@@ -1,7 +1,9 @@
 package safekit.node.admin.operation;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
@@ -18,6 +20,7 @@ import safekit.node.local.Reporter;
 final class Response implements Reporter, Printer {
     private static final int STDOUT = 1;
     private static final int STDERR = 2;
+    private static final int MAX_BATCH_BYTES = 16 << 10;
     private static final String ERASE_LINE = "\r\033[K";
 
     private final Answer answer;
@@ -25,6 +28,7 @@ final class Response implements Reporter, Printer {
     private final boolean terminal;
     private final boolean color;
     private String shownBar = "";
+    private @Nullable ByteArrayOutputStream batch;
 
     Response(Answer answer, Arguments<?> arguments) {
         this.answer = answer;
@@ -86,6 +90,17 @@ final class Response implements Reporter, Printer {
     }
 
     @Override
+    public synchronized void batch(Runnable work) {
+        batch = new ByteArrayOutputStream();
+        try {
+            work.run();
+        } finally {
+            flush();
+            batch = null;
+        }
+    }
+
+    @Override
     public void line(String text) {
         write(STDOUT, utf8(text + "\n"));
     }
@@ -112,9 +127,25 @@ final class Response implements Reporter, Printer {
     }
 
     private synchronized void write(int stream, byte[] bytes) {
-        if (bytes.length > 0) {
-            showBar("");
+        if (bytes.length == 0) {
+            return;
+        }
+        showBar("");
+        if (batch == null || stream != STDOUT) {
+            flush();
             answer.bytes(stream, bytes);
+            return;
+        }
+        batch.writeBytes(bytes);
+        if (batch.size() >= MAX_BATCH_BYTES) {
+            flush();
+        }
+    }
+
+    private void flush() {
+        if (batch != null) {
+            answer.bytes(STDOUT, batch.toByteArray());
+            batch.reset();
         }
     }
 

@@ -140,7 +140,14 @@ class EventBusTest {
     }
 
     private void follow(Consumer<Event> sink) {
-        var _ = start(() -> bus.follow(null, _ -> true, () -> false, sink));
+        var _ =
+                start(
+                        () ->
+                                bus.follow(
+                                        null,
+                                        _ -> true,
+                                        () -> false,
+                                        events -> events.forEach(sink)));
     }
 
     private void publishJob(long id, State state) {

@@ -35,6 +35,7 @@ public record StateHandlers(
         Modules modules,
         Supervisor supervisor,
         ModuleStates states,
+        SharedStates sharedStates,
         Records records,
         LongSupplier refusedMessages) {
     private static final Pattern RESOURCE = Pattern.compile("[A-Za-z][A-Za-z0-9_-]*\\.\\S{1,200}");
@@ -53,10 +54,14 @@ public record StateHandlers(
         if (!call.has(Common.MODULE)) {
             Long refused = verbose ? refusedMessages.getAsLong() : null;
             return new StateReport(
-                    StateReport.View.LIST, statesOf(modules.configured()), refused, null, null);
+                    StateReport.View.LIST,
+                    statesOf(call, modules.configured()),
+                    refused,
+                    null,
+                    null);
         }
         if (!verbose) {
-            return stateOf(call.module(), StateReport.View.STATE);
+            return stateOf(call, StateReport.View.STATE);
         }
         ModuleHome module = modules.requiredActive(call.module());
         String name = module.name();
@@ -67,7 +72,7 @@ public record StateHandlers(
                         : storedResources(module);
         return new StateReport(
                 StateReport.View.RESOURCES,
-                statesOf(List.of(name)),
+                statesOf(call, List.of(name)),
                 null,
                 resources,
                 CapturedScript.run(modules, module, "state", call));
@@ -80,7 +85,7 @@ public record StateHandlers(
                 throw new CommandFailed(
                         Problem.Code.INVALID_ARGUMENT, "state -lq needs the option -m AM");
             }
-            return stateOf(call.module(), StateReport.View.WORD);
+            return stateOf(call, StateReport.View.WORD);
         } catch (CommandFailed failed) {
             throw failed.withExitCode(ModuleState.NO_STATE);
         } catch (IOException e) {
@@ -89,16 +94,18 @@ public record StateHandlers(
         }
     }
 
-    private StateReport stateOf(String module, StateReport.View view)
+    private StateReport stateOf(Call call, StateReport.View view)
             throws IOException, CommandFailed {
-        return new StateReport(
-                view, statesOf(List.of(modules.requiredActive(module).name())), null, null, null);
+        String name = modules.requiredActive(call.module()).name();
+        return new StateReport(view, statesOf(call, List.of(name)), null, null, null);
     }
 
-    private List<StateReport.Module> statesOf(List<String> names) throws IOException {
+    private List<StateReport.Module> statesOf(Call call, List<String> names) throws IOException {
         var all = new ArrayList<StateReport.Module>();
         for (String name : names) {
-            all.add(StateReport.Module.of(name, states.of(name)));
+            DisplayState state =
+                    call.caller().isWebUser() ? sharedStates.of(name) : states.of(name);
+            all.add(StateReport.Module.of(name, state));
         }
         return all;
     }
