@@ -250,13 +250,23 @@ public final class WebService implements AutoCloseable {
         long begin = System.nanoTime();
         while (!presence.awaitListening(current, Duration.ofSeconds(1))) {
             State state = control.state();
-            Duration timeout = presence.find(current) == null ? START_TIMEOUT : FAILURE_TIMEOUT;
-            if (state != State.RUNNING || System.nanoTime() - begin > timeout.toNanos()) {
+            Duration waited = Duration.ofNanos(System.nanoTime() - begin);
+            if (hasFailedToStart(state, presence.find(current), waited)) {
                 throw new CommandFailed(Problem.Code.FAILED, "the web service did not start")
                         .because(cause(current, state))
                         .advise("see its log with %s", control.logCommand());
             }
         }
+    }
+
+    /** The announcement can be a success that has arrived since the last wait. */
+    static boolean hasFailedToStart(State state, @Nullable Announcement found, Duration waited) {
+        if (state != State.RUNNING) {
+            return true;
+        }
+        return found == null
+                ? waited.compareTo(START_TIMEOUT) > 0
+                : found.failure() != null && waited.compareTo(FAILURE_TIMEOUT) > 0;
     }
 
     synchronized void stop() throws IOException {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -206,6 +207,19 @@ class WebServiceTest {
                 .hasMessageContainingAll("its process has ended", "tail -n 30", "httpd.log");
         assertThat(home.var().resolve("httpd.log")).content().contains("no Java");
         assertThat(service.status().state()).isEqualTo(State.NOT_LISTENING);
+    }
+
+    @Test
+    void a_slow_start_that_succeeds_just_after_a_wait_is_no_failure() {
+        var running = ServiceControl.State.RUNNING;
+        var listening = new WebPresence.Announcement(9453, null, null);
+        var refused = new WebPresence.Announcement(9453, null, "the port is in use");
+        Duration waited = Duration.ofSeconds(20);
+
+        assertThat(WebService.hasFailedToStart(running, listening, waited)).isFalse();
+        assertThat(WebService.hasFailedToStart(running, null, waited)).isFalse();
+        assertThat(WebService.hasFailedToStart(running, refused, waited)).isTrue();
+        assertThat(WebService.hasFailedToStart(running, null, Duration.ofMinutes(2))).isTrue();
     }
 
     @Test
