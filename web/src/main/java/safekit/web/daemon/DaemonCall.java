@@ -185,13 +185,7 @@ public final class DaemonCall implements AutoCloseable {
 
     /** Reads the whole JSON answer. Fails if the operation has failed. */
     public byte[] result() throws HttpProblem {
-        return resultAfter(new byte[0]);
-    }
-
-    /** Like {@link #result}, when the beginning of the answer has been read already. */
-    public byte[] resultAfter(byte[] beginning) throws HttpProblem {
-        var all = new ByteArrayOutputStream(beginning.length);
-        all.writeBytes(beginning);
+        var all = new ByteArrayOutputStream();
         for (byte[] data = nextData(); data != null; data = nextData()) {
             all.writeBytes(data);
             checkSize(all);
@@ -214,7 +208,8 @@ public final class DaemonCall implements AutoCloseable {
                         && Arrays.equals(json, 0, PROBLEM.length, PROBLEM, 0, PROBLEM.length));
     }
 
-    private byte[] checked(byte[] json) throws HttpProblem {
+    /** Returns this complete answer if it is a result, and throws it if it is a problem. */
+    public byte[] checked(byte[] json) throws HttpProblem {
         if (isResult(json)) {
             return json;
         }

@@ -2,7 +2,9 @@ package safekit.web.rest;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,9 @@ import safekit.web.route.Routes;
 public final class RestApi {
     /** A result that is longer is passed on while it arrives. */
     private static final int BUFFERED_BYTES = 16 << 10;
+
+    /** The end of a long result waits for the warnings, which are inserted there. */
+    private static final int HELD_BACK_BYTES = 8;
 
     private final Safeadmin safeadmin;
     private final Uploads uploads;
@@ -106,39 +111,48 @@ public final class RestApi {
             if (request.route().isLongRunning()) {
                 call.setTimeout(Duration.ofSeconds(Route.MAX_WAIT_SECONDS + 10));
             }
-            var beginning = new ByteArrayOutputStream();
-            byte[] data = call.nextData();
-            for (; data != null && beginning.size() < BUFFERED_BYTES; data = call.nextData()) {
-                beginning.writeBytes(data);
-            }
-            if (data != null && DaemonCall.isResult(beginning.toByteArray())) {
-                exchange.write(Exchange.JSON, beginning.toByteArray());
-                for (; data != null; data = call.nextData()) {
-                    exchange.write(Exchange.JSON, data);
+            var pending = new ByteArrayOutputStream();
+            for (byte[] data = call.nextData(); data != null; data = call.nextData()) {
+                pending.writeBytes(data);
+                if (pending.size() > BUFFERED_BYTES
+                        && (exchange.hasResponded()
+                                || DaemonCall.isResult(pending.toByteArray()))) {
+                    int ready = pending.size() - HELD_BACK_BYTES;
+                    byte[] bytes = pending.toByteArray();
+                    exchange.write(Exchange.JSON, Arrays.copyOf(bytes, ready));
+                    pending.reset();
+                    pending.write(bytes, ready, HELD_BACK_BYTES);
                 }
+            }
+            if (exchange.hasResponded()) {
+                exchange.write(
+                        Exchange.JSON, withDiagnostics(pending.toByteArray(), call.diagnostics()));
                 return;
             }
-            if (data != null) {
-                beginning.writeBytes(data);
-            }
-            result = withDiagnostics(call.resultAfter(beginning.toByteArray()), call.diagnostics());
+            result = withDiagnostics(call.checked(pending.toByteArray()), call.diagnostics());
         }
         // Only now, so that the connection is back in the pool before the client's next request.
         exchange.send(200, Exchange.JSON, result);
     }
 
-    /** Without a job, this is the only place for a warning, such as that a node was not reached. */
-    private static byte[] withDiagnostics(byte[] result, List<String> lines) {
-        if (lines.isEmpty()) {
-            return result;
+    /**
+     * Without a job, this is the only place for a warning, such as that a node was not reached.
+     *
+     * @param end a JSON object, or its last bytes
+     */
+    private static byte[] withDiagnostics(byte[] end, List<String> lines) {
+        int brace = new String(end, StandardCharsets.ISO_8859_1).lastIndexOf('}');
+        if (lines.isEmpty() || brace < 1) {
+            return end;
         }
         byte[] member = Json.write(Map.of("diagnostics", lines));
         var merged = new ByteArrayOutputStream();
-        merged.write(member, 0, member.length - 1);
-        if (result[1] != '}') {
+        merged.write(end, 0, brace);
+        if (end[brace - 1] != '{') {
             merged.write(',');
         }
-        merged.write(result, 1, result.length - 1);
+        merged.write(member, 1, member.length - 2);
+        merged.write(end, brace, end.length - brace);
         return merged.toByteArray();
     }
 

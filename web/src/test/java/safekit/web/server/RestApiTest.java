@@ -75,7 +75,8 @@ class RestApiTest extends ServiceTestBase {
 
     @Test
     void the_warnings_of_an_immediate_action_are_part_of_its_result() throws Exception {
-        var results = Map.of("{}", "}\n", "{\"a\":1}", ",\"a\":1}\n");
+        String large = "{\"a\":\"" + "x".repeat(100_000) + "\"";
+        var results = Map.of("{}", "{", "{\"a\":1}", "{\"a\":1,", large + "}", large + ",");
         for (var result : results.entrySet()) {
             daemon.on(
                     "apikey push",
@@ -84,7 +85,7 @@ class RestApiTest extends ServiceTestBase {
                         call.reply(result.getKey());
                     });
             assertThat(service.post(API + "/apikey/push/ci", "").body())
-                    .isEqualTo("{\"diagnostics\":[\"node2 is off\"]" + result.getValue());
+                    .isEqualTo(result.getValue() + "\"diagnostics\":[\"node2 is off\"]}\n");
         }
     }
 
