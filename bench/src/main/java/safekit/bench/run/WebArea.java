@@ -64,7 +64,9 @@ final class WebArea implements PairArea {
         var errors = new ArrayList<String>();
         int warmUp = WebLoad.REQUESTS_PER_SECOND * (request.quick() ? 10 : 60);
         try (var load = WebLoad.start(service, PATH, warmUp)) {
-            cpu(report, pair.node2(), load);
+            double rate = rateDuring(load, () -> cpu(report, pair.node2(), load));
+            report.add(
+                    Figure.median("requests", "1/s", one(rate), one(WebLoad.REQUESTS_PER_SECOND)));
             errors.addAll(load.errors());
         }
         var rates = new ArrayList<Double>();
@@ -83,7 +85,7 @@ final class WebArea implements PairArea {
             }
         }
         loaded.compare(report, idle);
-        report.add(Figure.median("requests", "1/s", rates, one(WebLoad.REQUESTS_PER_SECOND)));
+        report.add(Figure.median("requests_in_failover", "1/s", rates, List.of()));
         report.add(Figure.median("errors", "count", one(errors.size()), List.of()));
         errors.stream().distinct().limit(5).forEach(report::remark);
         scrape(report, service);

@@ -29,8 +29,15 @@ public final class RateLimit {
         if (delay(now) > 0) {
             return false;
         }
-        fullAt = now + Math.max(0, fullAt - now) + interval;
+        long _ = reserve(now);
         return true;
+    }
+
+    /** Counts an event, and returns how long it must wait. */
+    public long reserve(long now) {
+        long delay = delay(now);
+        fullAt = now + Math.max(0, fullAt - now) + interval;
+        return delay;
     }
 
     /** Takes back an event that was counted. */

@@ -211,7 +211,7 @@ final class Daemon implements AutoCloseable {
         var probe =
                 new ModuleProbe(supervisor.questions(), conditions, supervisor.settings().sight());
         this.health = new HealthParts(home, cluster, members, probe, handlers, here);
-        this.web = new WebParts(services, members, handlers, dispatcher);
+        this.web = new WebParts(services, members, handlers, dispatcher, events.bus());
         register(services, parts.records());
     }
 

@@ -3,6 +3,7 @@ package safekit.node.admin;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Caller;
 import safekit.node.admin.configure.Services;
+import safekit.node.admin.event.EventBus;
 import safekit.node.admin.link.NodeQuery;
 import safekit.node.admin.operation.Dispatcher;
 import safekit.node.admin.operation.Handlers;
@@ -32,7 +33,12 @@ final class WebParts implements AutoCloseable {
     private final WebGateway gateway;
 
     /** Registers the handlers; nothing runs in the background before {@link #start}. */
-    WebParts(Services services, ClusterMembers members, Handlers handlers, Dispatcher dispatcher) {
+    WebParts(
+            Services services,
+            ClusterMembers members,
+            Handlers handlers,
+            Dispatcher dispatcher,
+            EventBus events) {
         var query =
                 new NodeQuery(
                         services.home(), services.cluster(), dispatcher.entry(Caller.Origin.NODE));
@@ -50,7 +56,8 @@ final class WebParts implements AutoCloseable {
                         services.cluster(),
                         dispatcher,
                         accounts,
-                        new WebGateway.Service(settings::current, presence::announce));
+                        new WebGateway.Service(settings::current, presence::announce),
+                        events::isInTransition);
         settings.addListener(gateway::settingsChanged);
         new WebServiceHandlers(service, accounts, entries, certificates).register(handlers);
         certificates.register(handlers);

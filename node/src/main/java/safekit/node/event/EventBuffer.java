@@ -1,5 +1,6 @@
 package safekit.node.event;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import safekit.api.event.Event;
+import safekit.core.base.Substate;
 import safekit.node.store.Dates;
 
 /**
@@ -38,6 +40,8 @@ public final class EventBuffer {
     private long newest;
     private long characters;
     private boolean closed;
+    private volatile boolean localTransition;
+    private volatile @Nullable Long lastStateChange;
 
     /** Identifies the value that an event replaces. */
     private record Key(String node, String module, Event.Type type, String name) {
@@ -77,6 +81,10 @@ public final class EventBuffer {
         if (!apply(event)) {
             return;
         }
+        if (event.type() == Event.Type.STATE || event.type() == Event.Type.REMOVED) {
+            localTransition = current.values().stream().anyMatch(EventBuffer::isLocalTransition);
+            lastStateChange = System.nanoTime();
+        }
         while (dropped < newest
                 && (newest - dropped == ring.length || characters + size(event) > maxCharacters)) {
             dropOldest();
@@ -85,6 +93,21 @@ public final class EventBuffer {
         ring[slot(newest)] = event;
         characters += size(event);
         notifyAll();
+    }
+
+    /**
+     * Whether a module on this machine is on its way to another state, or a module on any node has
+     * changed its state within this time. Does not block.
+     */
+    public boolean isInTransition(Duration aftermath) {
+        Long last = lastStateChange;
+        return localTransition || (last != null && System.nanoTime() - last < aftermath.toNanos());
+    }
+
+    private static boolean isLocalTransition(Event event) {
+        return event.type() == Event.Type.STATE
+                && event.node().equals(LOCAL)
+                && orEmpty(event.state()).endsWith(Substate.Transient.name());
     }
 
     /** Publishes the events that turn the current values within the scope into these values. */

@@ -25,8 +25,8 @@ public final class Subscription {
     }
 
     /**
-     * Waits for the next events, no longer than the timeout, which must be positive. The list is
-     * empty when none came or none passed the filter; null means that the stream has ended.
+     * Waits for the next events, no longer than the timeout. The list is empty when none came or
+     * none passed the filter; null means that the stream has ended.
      */
     public @Nullable List<Event> next(Duration timeout) throws InterruptedException {
         EventBuffer.Batch batch = buffer.read(position, synced ? timeout.toNanos() : 0);

@@ -11,9 +11,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.api.event.Event;
 import safekit.api.job.JobSummary;
+import safekit.core.web.RateLimit;
 import safekit.node.event.EventBuffer;
 import safekit.node.event.StoreEvents;
 import safekit.node.event.Subscription;
@@ -33,12 +35,18 @@ public final class EventBus implements AutoCloseable {
     private static final Duration IDLE = Duration.ofSeconds(30);
 
     /**
-     * After each batch, a subscriber pauses this long for each other subscriber. However many there
-     * are, they then get about 500 batches a second together, and cannot slow a failover down.
+     * If there are more subscribers, they take turns, and get 100 batches a second together.
+     * Otherwise each event of a failover would occupy all of them at once, and slow it down.
      */
-    private static final Duration PAUSE = Duration.ofMillis(2);
+    private static final int UNPACED_SUBSCRIBERS = 8;
+
+    private static final Duration TURN = Duration.ofMillis(10);
+
+    /** An application often continues to start after its script has ended. */
+    private static final Duration AFTERMATH = Duration.ofSeconds(3);
 
     private final AtomicInteger subscribers = new AtomicInteger();
+    private final RateLimit turns = new RateLimit(UNPACED_SUBSCRIBERS, TURN, System.nanoTime());
     private final EventBuffer buffer = new EventBuffer(CAPACITY, MAX_CHARACTERS);
     private final CountDownLatch opened = new CountDownLatch(1);
     private final AtomicLong clusterChanges = new AtomicLong();
@@ -76,10 +84,8 @@ public final class EventBus implements AutoCloseable {
             stream(
                     buffer.subscribe(after, filter),
                     cancelled,
-                    events -> {
-                        sink.accept(events.stream().map(this::withNodeName).toList());
-                        LockSupport.parkNanos(PAUSE.toNanos() * (subscribers.get() - 1));
-                    });
+                    true,
+                    events -> sink.accept(events.stream().map(this::withNodeName).toList()));
         } finally {
             subscribers.decrementAndGet();
         }
@@ -99,21 +105,46 @@ public final class EventBus implements AutoCloseable {
         stream(
                 buffer.subscribe(after, event -> isLocal(event) && event.type() != Event.Type.NODE),
                 () -> cancelled.getAsBoolean() || clusterChanges.get() != changes,
+                false,
                 events -> events.forEach(sink));
     }
 
     private void stream(
-            Subscription subscription, BooleanSupplier cancelled, Consumer<List<Event>> sink) {
+            Subscription subscription,
+            BooleanSupplier cancelled,
+            boolean paced,
+            Consumer<List<Event>> sink) {
         try {
             opened.await();
             List<Event> events = subscription.next(IDLE);
             while (events != null && !cancelled.getAsBoolean()) {
-                sink.accept(events);
+                boolean waits = paced && subscribers.get() > UNPACED_SUBSCRIBERS;
+                sink.accept(waits ? afterTurn(subscription, events) : events);
                 events = cancelled.getAsBoolean() ? null : subscription.next(IDLE);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Whether a module is starting, stopping, failing over or resynchronizing. */
+    public boolean isInTransition() {
+        return buffer.isInTransition(AFTERMATH);
+    }
+
+    /** Waits for the subscriber's turn, and adds the events that have happened meanwhile. */
+    private List<Event> afterTurn(Subscription subscription, List<Event> events)
+            throws InterruptedException {
+        if (events.isEmpty() || events.getFirst().type() == Event.Type.RESET) {
+            return events;
+        }
+        long delay;
+        synchronized (turns) {
+            delay = turns.reserve(System.nanoTime());
+        }
+        LockSupport.parkNanos(delay);
+        List<Event> later = subscription.next(Duration.ZERO);
+        return later == null ? events : Stream.concat(events.stream(), later.stream()).toList();
     }
 
     /** The last known resources of a module on this node, by name. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -24,6 +25,7 @@ import safekit.api.event.Event;
 import safekit.api.job.JobSummary;
 import safekit.api.job.JobSummary.State;
 import safekit.core.message.Message;
+import safekit.node.event.EventBuffer;
 import safekit.node.home.Home;
 import safekit.node.local.LocalServer;
 import safekit.node.store.ModuleLog;
@@ -65,6 +67,19 @@ class EventBusTest {
         await(blocked, Event.Type.RESET);
         assertThat(await(blocked, Event.Type.JOB).job()).isEqualTo(3);
         assertThat(take(blocked).type()).isEqualTo(Event.Type.SYNCED);
+    }
+
+    @Test
+    void a_transition_lasts_while_a_local_module_is_transient_and_briefly_after_any_change() {
+        Instant now = Instant.now();
+        bus.buffer().publish(Event.ofState(now, "node2", "db", "SECOND Transient"));
+        assertThat(bus.buffer().isInTransition(Duration.ofHours(1))).isTrue();
+        assertThat(bus.buffer().isInTransition(Duration.ZERO)).isFalse();
+        bus.buffer().publish(Event.ofState(now, EventBuffer.LOCAL, "db", "ALONE Transient"));
+        bus.buffer().publish(Event.ofState(now, EventBuffer.LOCAL, "web", "UP Ready"));
+        assertThat(bus.buffer().isInTransition(Duration.ZERO)).isTrue();
+        bus.buffer().publish(Event.of(Event.Type.REMOVED, now, EventBuffer.LOCAL, "db"));
+        assertThat(bus.buffer().isInTransition(Duration.ZERO)).isFalse();
     }
 
     @Test

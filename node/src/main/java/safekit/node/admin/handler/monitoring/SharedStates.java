@@ -51,9 +51,7 @@ public final class SharedStates {
                 if (answer != null && askedAt - arrived > 0) {
                     return answer;
                 }
-                while (!rate.tryTake(System.nanoTime())) {
-                    LockSupport.parkNanos(rate.delay(System.nanoTime()));
-                }
+                LockSupport.parkNanos(rate.reserve(System.nanoTime()));
                 answer = null;
                 askedAt = System.nanoTime();
                 answer = source.of(module);

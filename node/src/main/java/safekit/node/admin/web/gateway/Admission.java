@@ -6,6 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Operation;
@@ -26,11 +27,23 @@ final class Admission {
     /** Another node serves 128 connections, which commands and all other nodes share. */
     private static final int MAX_PLACES_ON_OTHER_NODE = 8;
 
+    private static final int TRANSITION_BURST = 10;
+    private static final Duration TRANSITION_INTERVAL = Duration.ofMillis(40);
+
+    private final BooleanSupplier inTransition;
+    private final Map<String, Rate> transitionRates = new ConcurrentHashMap<>();
     private final Rate anonymous = new Rate(200, Duration.ofMillis(10));
     private final Rate authenticated = new Rate(2000, Duration.ofMillis(1));
     private final Rate expensive = new Rate(100, Duration.ofMillis(20));
     private final Rate actions = new Rate(100, Duration.ofMillis(50));
     private final Map<String, Semaphore> places = new ConcurrentHashMap<>();
+
+    /**
+     * @param inTransition whether a module is changing its state
+     */
+    Admission(BooleanSupplier inTransition) {
+        this.inTransition = inTransition;
+    }
 
     /** The right to run one request. */
     interface Place extends AutoCloseable {
@@ -69,14 +82,27 @@ final class Admission {
                     case ACTION ->
                             operation.isJob() ? new Limit("job", 24, 0) : new Limit(name, 4, 2);
                 };
-        if (target == null) {
-            return enter(limit);
+        if (target != null) {
+            limit =
+                    new Limit(
+                            limit.name() + " on " + target,
+                            Math.min(limit.places(), MAX_PLACES_ON_OTHER_NODE),
+                            Math.min(limit.waitSeconds(), 1));
         }
-        return enter(
-                new Limit(
-                        limit.name() + " on " + target,
-                        Math.min(limit.places(), MAX_PLACES_ON_OTHER_NODE),
-                        Math.min(limit.waitSeconds(), 1)));
+        Place place = enter(limit);
+        if (workload == Workload.QUICK || workload == Workload.SLOW) {
+            yieldToTransition(limit.name());
+        }
+        return place;
+    }
+
+    /** A failover needs the CPU more than a client that repeats a query does. */
+    private void yieldToTransition(String query) {
+        if (inTransition.getAsBoolean()) {
+            transitionRates
+                    .computeIfAbsent(query, _ -> new Rate(TRANSITION_BURST, TRANSITION_INTERVAL))
+                    .await();
+        }
     }
 
     /** How many requests of one kind run at the same time, and how long others wait for them. */
@@ -103,6 +129,15 @@ final class Admission {
 
         Rate(int burst, Duration interval) {
             limit = new RateLimit(burst, interval, System.nanoTime());
+        }
+
+        /** Waits for this request's turn. The places limit how many requests are ahead of it. */
+        void await() {
+            long delay;
+            synchronized (this) {
+                delay = limit.reserve(System.nanoTime());
+            }
+            LockSupport.parkNanos(delay);
         }
 
         void take() throws CommandFailed {

@@ -3,6 +3,7 @@ package safekit.node.admin.web.gateway;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Arguments;
@@ -32,19 +33,24 @@ public final class WebGateway implements AutoCloseable {
     }
 
     private final Path path;
-    private final Admission admission = new Admission();
+    private final Admission admission;
     private final Authenticator authenticator;
     private final Logins logins;
     private final ServiceRequests service;
     private final ClientRequests clients;
     private @Nullable GatewaySocket socket;
 
+    /**
+     * @param inTransition whether a module is changing its state
+     */
     public WebGateway(
             Home home,
             ClusterCommands cluster,
             Dispatcher dispatcher,
             Accounts accounts,
-            Service service) {
+            Service service,
+            BooleanSupplier inTransition) {
+        this.admission = new Admission(inTransition);
         this.path = home.var().resolve(Envelope.SOCKET);
         this.authenticator =
                 new Authenticator(

@@ -58,7 +58,7 @@ final class TestGateway implements AutoCloseable, Peers {
                             return () -> presence.add("gone");
                         });
         var cluster = new ClusterCommands(new ClusterFiles(home.cluster()), _ -> {});
-        gateway = new WebGateway(home, cluster, dispatcher, accounts, service);
+        gateway = new WebGateway(home, cluster, dispatcher, accounts, service, () -> false);
         gateway.open();
         stranger = new WebClient(home);
     }
