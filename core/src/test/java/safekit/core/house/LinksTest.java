@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** What pages and comments refer to is in the repository, so that every reader can open it. */
 class LinksTest {
     private static final Path ROOT = Path.of(System.getProperty("repository.root"));
-    private static final Set<String> SKIPPED = Set.of("target", ".git");
+    private static final Set<String> SKIPPED = Set.of("target", ".git", "node_modules");
 
     /** Fewer links than this means that the test looks in the wrong place. */
     private static final int LINKS_MIN = 100;

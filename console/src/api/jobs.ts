@@ -1,0 +1,27 @@
+import { api, result } from './client';
+import { ApiError } from './errors';
+import type { Schema } from './types';
+
+export type Job = Schema<'JobReport'>;
+
+/**
+ * Follows the job that a request starts, until it has succeeded. A failed job is thrown as an
+ * ApiError. `node` must be the node to which the request was sent.
+ */
+export async function runJob(
+  request: Promise<{ data?: Job }>,
+  node?: string,
+  onProgress?: (job: Job) => void,
+): Promise<Job> {
+  let report = await result(request);
+  onProgress?.(report);
+  while (report.job.state === 'RUNNING') {
+    const params = { path: { id: report.job.id }, query: { wait: 1 } };
+    report = await result(api(node).GET('/actions/{id}', { params }));
+    onProgress?.(report);
+  }
+  if (report.problem) {
+    throw new ApiError(report.problem, report.output.split('\n').filter(Boolean));
+  }
+  return report;
+}

@@ -1,0 +1,57 @@
+import { type QueryKey, useQuery, type UseQueryOptions } from '@tanstack/react-query';
+import { useEffect, useEffectEvent, useRef, useSyncExternalStore } from 'react';
+import { statusQuery } from '../api/queries';
+import { type ClusterEvent, type Instance, own } from './cluster';
+import { liveState, type LiveState, onEvent, onLiveState } from './stream';
+
+/** A part of the current values. `select` must return a stored object or a primitive value. */
+export function useLive<T>(select: (state: LiveState) => T): T {
+  return useSyncExternalStore(onLiveState, () => select(liveState()));
+}
+
+export function useInstance(node: string, module: string): Instance | undefined {
+  return useLive(({ cluster }) => own(own(cluster, node)?.modules, module));
+}
+
+export function useEvents(listener: (event: ClusterEvent) => void) {
+  const notify = useEffectEvent(listener);
+  useEffect(() => onEvent((event) => notify(event)), []);
+}
+
+/**
+ * A query that is repeated after the events that concern it, and after a reconnection. A burst of
+ * events causes one request now and one afterwards.
+ */
+export function useLiveQuery<T, Key extends QueryKey>(
+  options: UseQueryOptions<T, Error, T, Key>,
+  concerns: (event: ClusterEvent) => boolean,
+) {
+  const query = useQuery(options);
+  const refresh = useRef({ running: false, again: false });
+  useEvents(async (event) => {
+    if (options.enabled === false) return;
+    if (event.type !== 'SYNCED' && event.type !== 'GAP' && !concerns(event)) return;
+    const current = refresh.current;
+    current.again = true;
+    if (current.running) return;
+    current.running = true;
+    while (current.again) {
+      current.again = false;
+      await query.refetch();
+    }
+    current.running = false;
+  });
+  return query;
+}
+
+/** The report of `safekit status`. Its `node` is the connected node, or empty without a cluster. */
+export function useStatus() {
+  return useQuery({ ...statusQuery, staleTime: Infinity });
+}
+
+/** Keeps useStatus current. Some problems, such as a full disk, have no event. */
+export function useStatusUpdates() {
+  useLiveQuery({ ...statusQuery, refetchInterval: 5_000 }, (event) =>
+    ['STATE', 'NODE', 'JOB', 'REMOVED'].includes(event.type),
+  );
+}

@@ -1,0 +1,23 @@
+import common from './common.json';
+import shell from './shell.json';
+import monitoring from './monitoring.json';
+import actions from './actions.json';
+import module from './module.json';
+import cluster from './cluster.json';
+import modules from './modules.json';
+import wizard from './wizard.json';
+import form from './form.json';
+import access from './access.json';
+
+export default {
+  common,
+  shell,
+  monitoring,
+  actions,
+  module,
+  cluster,
+  modules,
+  wizard,
+  form,
+  access,
+};

@@ -1,0 +1,24 @@
+import { Navigate, type RouteObject } from 'react-router';
+import { MonitoringPage } from './monitoring/MonitoringPage';
+import { Shell } from './shell/Shell';
+
+/** The pages below /console/LANGUAGE. All but the first are loaded when they are opened. */
+export const routes: RouteObject[] = [
+  {
+    Component: Shell,
+    HydrateFallback: () => null,
+    children: [
+      { index: true, element: <Navigate to="/monitoring" replace /> },
+      { path: 'monitoring', Component: MonitoringPage },
+      // ROUTES module
+
+      // ROUTES cluster
+
+      // ROUTES modules
+
+      // ROUTES wizard
+
+      // ROUTES access, manual
+    ],
+  },
+];

@@ -1,0 +1,13 @@
+import { useQuery } from '@tanstack/react-query';
+import { sessionQuery } from '../api/queries';
+import type { Schema } from '../api/types';
+
+export type Role = Schema<'SessionInfo'>['role'];
+
+const ROLES: Role[] = ['MONITOR', 'CONTROL', 'ADMIN'];
+
+/** Whether the user has this role or a higher one. */
+export function useHasRole(role: Role): boolean {
+  const { data } = useQuery(sessionQuery);
+  return data !== undefined && ROLES.indexOf(data.role) >= ROLES.indexOf(role);
+}

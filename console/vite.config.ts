@@ -1,0 +1,17 @@
+import react from '@vitejs/plugin-react';
+import { defineConfig } from 'vitest/config';
+
+export default defineConfig({
+  // All URLs are relative, so that a reverse proxy can serve the console below any path.
+  base: './',
+  plugins: [react()],
+  cacheDir: 'target/vite',
+  build: {
+    outDir: 'target/dist',
+    // The content security policy allows no fonts or scripts in data: URLs.
+    assetsInlineLimit: 0,
+    reportCompressedSize: false,
+    chunkSizeWarningLimit: 1000,
+  },
+  test: { include: ['src/**/*.test.ts'] },
+});
