@@ -1,15 +1,18 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
+import { precompress } from './build/precompress.ts';
 
 export default defineConfig({
   // All URLs are relative, so that a reverse proxy can serve the console below any path.
   base: './',
-  plugins: [react()],
+  plugins: [react(), precompress()],
   cacheDir: 'target/vite',
   build: {
     outDir: 'target/dist',
     // The content security policy allows no fonts or scripts in data: URLs.
     assetsInlineLimit: 0,
+    // packaging/dist installs this file among the product's licences.
+    license: { fileName: 'licenses.md' },
     reportCompressedSize: false,
     chunkSizeWarningLimit: 1000,
   },
