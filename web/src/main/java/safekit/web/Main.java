@@ -16,7 +16,9 @@ public final class Main {
             System.exit(2);
         }
         Logs.configure();
-        try (var server = new WebServer(Path.of(arguments[1], Envelope.SOCKET), Limits.STANDARD)) {
+        Path socket = Path.of(arguments[1], Envelope.SOCKET);
+        Path console = Path.of(arguments[0], "web", "console");
+        try (var server = new WebServer(socket, console, Limits.STANDARD)) {
             server.run();
         }
     }

@@ -31,6 +31,7 @@ public final class Exchange {
     public static final String JSON = "application/json";
     public static final String BINARY = "application/octet-stream";
     private static final String BEARER = "Bearer ";
+    private static final int PIECE_BYTES = 16 << 10;
 
     private final Request request;
     private final Response response;
@@ -84,6 +85,25 @@ public final class Exchange {
         return Objects.requireNonNullElse(request.getHttpURI().getPath(), "");
     }
 
+    /**
+     * A relative reference from this request's URL to a path of the service. It is also right
+     * behind a reverse proxy that serves the service below a path.
+     */
+    public String link(String target) {
+        int depth = (int) path().chars().filter(c -> c == '/').count() - 1;
+        return (depth > 0 ? "../".repeat(depth) : "./") + target.substring(1);
+    }
+
+    /**
+     * The path below which a reverse proxy serves the service, for the places where a relative
+     * reference is not allowed; empty if there is none. The header needs no trust: another site
+     * cannot make a browser send it, and it affects only the response to its sender.
+     */
+    public String proxyPrefix() {
+        String prefix = Objects.requireNonNullElse(header("X-Forwarded-Prefix"), "");
+        return prefix.matches("(/[\\w~-][\\w.~-]*){1,16}/?") ? prefix.replaceFirst("/$", "") : "";
+    }
+
     public String rawQuery() {
         return Objects.requireNonNullElse(request.getHttpURI().getQuery(), "");
     }
@@ -105,6 +125,10 @@ public final class Exchange {
             }
         }
         return offered[0];
+    }
+
+    public boolean acceptsGzip() {
+        return request.getHeaders().getQualityCSV(HttpHeader.ACCEPT_ENCODING).contains("gzip");
     }
 
     private static String mediaType(String value) {
@@ -214,7 +238,7 @@ public final class Exchange {
         Response.addCookie(
                 response,
                 HttpCookie.build(name, value)
-                        .path(path)
+                        .path(proxyPrefix() + path)
                         .maxAge(seconds)
                         .httpOnly(true)
                         .secure(client.secure())
@@ -240,6 +264,15 @@ public final class Exchange {
             setHeader("Content-Type", contentType);
         }
         Content.Sink.write(response, false, ByteBuffer.wrap(piece));
+    }
+
+    /** Sends the rest of a stream as a response with the status 200. */
+    public void write(String contentType, InputStream in) throws IOException {
+        byte[] piece;
+        do {
+            piece = in.readNBytes(PIECE_BYTES);
+            write(contentType, piece);
+        } while (piece.length == PIECE_BYTES);
     }
 
     /** Whether the status and headers have been sent. */

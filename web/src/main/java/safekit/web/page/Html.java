@@ -38,13 +38,13 @@ final class Html {
                         <meta charset="utf-8">
                         <meta name="viewport" content="width=device-width, initial-scale=1">
                         <title>%1$s - SafeKit on %2$s</title>
-                        <link rel="stylesheet" href="/static/page.css">
+                        <link rel="stylesheet" href="%3$sstatic/page.css">
                         </head>
                         <body>
                         <main>
                         <h1>SafeKit on %2$s</h1>
                         """,
-                        title, node);
+                        title, node, exchange.link("/"));
         String page = head + content + "</main>\n</body>\n</html>\n";
         exchange.send(status, TYPE + "; charset=utf-8", page.getBytes(StandardCharsets.UTF_8));
     }

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Arguments;
 import safekit.api.Problem.Code;
@@ -25,11 +28,20 @@ import safekit.web.http.Urls;
 public final class Logins {
     private static final String OPENID_PATH = "/openid";
     private static final String OPENID_COOKIE = "openidSK";
+    private static final String NEXT_COOKIE = "nextSK";
     private static final int OPENID_SECONDS = 600;
+    private static final String CONSOLE = "/console/";
+
+    /**
+     * A path with an optional query and fragment, which is also a valid cookie value. A segment ..
+     * could lead out of the path of a reverse proxy.
+     */
+    private static final Pattern OWN_PAGE =
+            Pattern.compile("(?![^?#]*/(\\.|%2[eE]){2})/[A-Za-z0-9][\\w/.~%?#=&+:@*!()-]{0,2000}");
 
     private static final String FORM =
             """
-            <form method="post" action="/login">
+            <form method="post" action="%s">
             <input type="hidden" name="next" value="%s">
             <label>User name <input name="httpd_username" value="%s" autocomplete="username" required autofocus></label>
             <label>Password <input name="httpd_password" type="password" autocomplete="current-password" required></label>
@@ -46,11 +58,7 @@ public final class Logins {
     public void login(Exchange exchange) throws HttpProblem, IOException {
         exchange.requireMethod(List.of("GET", "POST"));
         if (exchange.method().equals("GET")) {
-            if (exchange.settings().login() == WebSettings.Login.NONE) {
-                exchange.redirect("/");
-            } else {
-                showPage(exchange, next(firstValues(exchange.rawQuery())), "", null);
-            }
+            describeLogin(exchange);
             return;
         }
         Map<String, String> form = readForm(exchange);
@@ -66,9 +74,26 @@ public final class Logins {
                             .arguments()
                             .with(GatewayOperations.NAME, name)
                             .with(GatewayOperations.PASSWORD, password);
-            openSession(exchange, login, next(form));
+            openSession(exchange, login, next(form.get("next")));
         } catch (HttpProblem refused) {
-            refuse(exchange, next(form), name, refused);
+            refuse(exchange, next(form.get("next")), name, refused);
+        }
+    }
+
+    /** Shows the form, or tells the console which form to show. */
+    private static void describeLogin(Exchange exchange) throws HttpProblem, IOException {
+        WebSettings settings = exchange.settings();
+        String next = next(firstValues(exchange.rawQuery()).get("next"));
+        if (exchange.negotiate(Html.TYPE, Exchange.JSON).equals(Exchange.JSON)) {
+            String login = settings.login().name().toLowerCase(Locale.ROOT);
+            exchange.send(
+                    200,
+                    Exchange.JSON,
+                    Json.write(Map.of("node", settings.node(), "login", login)));
+        } else if (settings.login() == WebSettings.Login.NONE) {
+            exchange.redirect(exchange.link(next));
+        } else {
+            showPage(exchange, next, "", null);
         }
     }
 
@@ -94,9 +119,8 @@ public final class Logins {
     }
 
     /** The page to show after the login, which must be one of this service. */
-    private static String next(Map<String, String> form) {
-        String next = form.getOrDefault("next", "/");
-        return next.matches("/[A-Za-z0-9][A-Za-z0-9/._-]{0,200}") ? next : "/";
+    private static String next(@Nullable String wanted) {
+        return wanted != null && OWN_PAGE.matcher(wanted).matches() ? wanted : CONSOLE;
     }
 
     /** A cookie that the client has already is not passed on, so it never becomes the session. */
@@ -111,7 +135,7 @@ public final class Logins {
             exchange.setCookie(Exchange.SESSION_COOKIE, session.token(), "/", -1);
         }
         if (Html.isWanted(exchange)) {
-            exchange.redirect(next);
+            exchange.redirect(exchange.link(next));
         } else {
             var shown = new SessionInfo(session.user(), session.role(), session.expires(), null);
             exchange.send(200, Exchange.JSON, Json.write(shown));
@@ -137,8 +161,10 @@ public final class Logins {
                                 problem.problem().text());
         String form =
                 exchange.settings().login() == WebSettings.Login.OPENID
-                        ? "<p><a href=\"/openid\">Log in with your identity provider</a></p>\n"
-                        : Html.fill(FORM, next, name);
+                        ? Html.fill(
+                                "<p><a href=\"%s\">Log in with your identity provider</a></p>\n",
+                                exchange.link(OPENID_PATH + "?next=" + Urls.encode(next)))
+                        : Html.fill(FORM, exchange.link("/login"), next, name);
         Html.send(exchange, problem == null ? 200 : problem.status(), "Log in", alert + form);
     }
 
@@ -147,33 +173,40 @@ public final class Logins {
         safeadmin.ask(exchange, GatewayOperations.LOGOUT.arguments());
         exchange.setCookie(Exchange.SESSION_COOKIE, "", "/", 0);
         if (Html.isWanted(exchange)) {
-            exchange.redirect("/login");
+            exchange.redirect(exchange.link("/login"));
         } else {
             exchange.send(200, Exchange.JSON, Json.write(Map.of()));
         }
     }
 
-    /** Without a query it sends the browser to the provider, which sends it back with one. */
+    /** Sends the browser to the provider, which sends it back with its answer in the query. */
     public void openId(Exchange exchange) throws HttpProblem, IOException {
         exchange.requireMethod(List.of("GET"));
         if (exchange.settings().login() != WebSettings.Login.OPENID) {
             throw new HttpProblem(Code.NOT_FOUND, "this node does not use OpenID Connect")
                     .advise("log in at /login");
         }
+        Map<String, String> query = firstValues(exchange.rawQuery());
+        boolean begins = Set.of("next").containsAll(query.keySet());
+        String next = next(begins ? query.get("next") : exchange.cookie(NEXT_COOKIE));
         try {
-            if (exchange.rawQuery().isEmpty()) {
-                beginOpenId(exchange);
+            if (begins) {
+                beginOpenId(exchange, next);
             } else {
-                finishOpenId(exchange);
+                finishOpenId(exchange, next);
             }
         } catch (HttpProblem refused) {
-            refuse(exchange, "/", "", refused);
+            refuse(exchange, next, "", refused);
         }
     }
 
-    private void beginOpenId(Exchange exchange) throws HttpProblem, IOException {
+    private void beginOpenId(Exchange exchange, String next) throws HttpProblem, IOException {
         Exchange.Client client = exchange.client();
-        String back = (client.secure() ? "https://" : "http://") + client.authority() + OPENID_PATH;
+        String back =
+                (client.secure() ? "https://" : "http://")
+                        + client.authority()
+                        + exchange.proxyPrefix()
+                        + OPENID_PATH;
         OpenIdRedirect redirect =
                 safeadmin.ask(
                         exchange,
@@ -181,10 +214,11 @@ public final class Logins {
                                 .arguments()
                                 .with(GatewayOperations.REDIRECT, back));
         exchange.setCookie(OPENID_COOKIE, redirect.binding(), OPENID_PATH, OPENID_SECONDS);
+        exchange.setCookie(NEXT_COOKIE, next, OPENID_PATH, OPENID_SECONDS);
         exchange.redirect(redirect.url());
     }
 
-    private void finishOpenId(Exchange exchange) throws HttpProblem, IOException {
+    private void finishOpenId(Exchange exchange, String next) throws HttpProblem, IOException {
         String binding = exchange.cookie(OPENID_COOKIE);
         if (binding == null || binding.isEmpty()) {
             throw new HttpProblem(
@@ -193,11 +227,12 @@ public final class Logins {
                     .advise("log in again");
         }
         exchange.setCookie(OPENID_COOKIE, "", OPENID_PATH, 0);
+        exchange.setCookie(NEXT_COOKIE, "", OPENID_PATH, 0);
         var finish =
                 GatewayOperations.OPENID_FINISH
                         .arguments()
                         .with(GatewayOperations.QUERY, exchange.rawQuery())
                         .with(GatewayOperations.BINDING, binding);
-        openSession(exchange, finish, "/");
+        openSession(exchange, finish, next);
     }
 }

@@ -2,6 +2,7 @@ package safekit.web.page;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,7 +15,6 @@ import safekit.web.http.HttpProblem;
 /** Serves a fixed list of resources from the jars. No part of a path is used as a file name. */
 final class StaticFiles {
     private static final String WEBJAR = "webjar:";
-    private static final int PIECE_BYTES = 16 << 10;
 
     /** Swagger UI uses inline styles and images. */
     private static final String SWAGGER_POLICY =
@@ -47,13 +47,15 @@ final class StaticFiles {
                 };
         if (name.equals("swagger.html")) {
             exchange.setHeader("Content-Security-Policy", SWAGGER_POLICY);
+            try (InputStream in = open(name)) {
+                String page = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+                page = page.replace("{{root}}", exchange.link("/"));
+                exchange.write(type + "; charset=utf-8", page.getBytes(StandardCharsets.UTF_8));
+            }
+            return;
         }
         try (InputStream in = open(name)) {
-            for (byte[] piece = in.readNBytes(PIECE_BYTES);
-                    piece.length > 0;
-                    piece = in.readNBytes(PIECE_BYTES)) {
-                exchange.write(type + "; charset=utf-8", piece);
-            }
+            exchange.write(type + "; charset=utf-8", in);
         }
     }
 

@@ -62,7 +62,8 @@ public final class Jobs {
             return;
         }
         String prefix = request.node() == null ? "" : "/nodes/" + Urls.encode(request.node());
-        exchange.setHeader("Location", Routes.BASE + prefix + "/actions/" + job.id());
+        exchange.setHeader(
+                "Location", exchange.proxyPrefix() + Routes.BASE + prefix + "/actions/" + job.id());
         if (request.waitSeconds() == 0) {
             exchange.send(202, Exchange.JSON, report);
             return;

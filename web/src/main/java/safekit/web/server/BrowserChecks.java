@@ -69,7 +69,11 @@ final class BrowserChecks {
         }
         String site = exchange.header("Sec-Fetch-Site");
         String origin = exchange.header("Origin");
-        if ((site != null && !site.equals("same-origin") && !site.equals("none"))
+        // The browser's own verdict also holds behind a reverse proxy that replaces the Host.
+        if ("same-origin".equals(site)) {
+            return;
+        }
+        if ((site != null && !site.equals("none"))
                 || (origin != null && !isOwn(origin, exchange.client()))) {
             throw new HttpProblem(Code.FORBIDDEN, "a page of another site has sent this request")
                     .advise("use the pages of this node, or an API key");

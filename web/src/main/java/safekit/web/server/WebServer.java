@@ -44,10 +44,10 @@ public final class WebServer implements AutoCloseable {
     /** An open request {@link GatewayOperations#LISTENING}, and the thread that holds it. */
     private record Announcement(List<String> words, DaemonCall call, Thread holder) {}
 
-    public WebServer(Path socket, Limits limits) {
+    public WebServer(Path socket, Path consoleDirectory, Limits limits) {
         this.limits = limits;
         safeadmin = new Safeadmin(socket);
-        site = new Site(safeadmin);
+        site = new Site(safeadmin, consoleDirectory);
     }
 
     /** Serves until {@link #close} is called. */

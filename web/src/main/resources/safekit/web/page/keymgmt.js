@@ -3,7 +3,7 @@
 const element = (id) => document.getElementById(id);
 
 async function request(method, ...segments) {
-  const path = ["/api/v1.0/apikey", ...segments.map(encodeURIComponent)].join("/");
+  const path = ["../api/v1.0/apikey", ...segments.map(encodeURIComponent)].join("/");
   const response = await fetch(path, { method });
   const body = await response.json();
   if (!response.ok) {

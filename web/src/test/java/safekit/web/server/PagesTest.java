@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static safekit.web.server.RunningService.API;
 import static safekit.web.server.RunningService.problem;
 
+import java.net.URI;
 import java.net.http.HttpResponse;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import safekit.api.Problem;
 import safekit.api.Problem.Code;
@@ -14,6 +17,7 @@ import safekit.api.Role;
 import safekit.api.web.OpenIdRedirect;
 import safekit.api.web.SessionInfo;
 import safekit.api.web.WebSettings.Login;
+import safekit.web.http.Urls;
 
 /** Logging in and out, and the pages. */
 class PagesTest extends ServiceTestBase {
@@ -60,20 +64,79 @@ class PagesTest extends ServiceTestBase {
     @Test
     void a_browser_is_only_sent_on_to_this_service() throws Exception {
         daemon.answer("web login", SESSION);
-        var targets =
-                Map.of(
-                        "/swagger-ui",
-                        "/swagger-ui",
+        for (String own : List.of("/swagger-ui", "/console/fr/logs?text=a%20b&type=E#end")) {
+            assertThat(pageAfterLogin(own)).isEqualTo("." + own);
+        }
+        for (String other :
+                List.of(
                         "//other.example",
-                        "/",
-                        "/%5Cother.example",
-                        "/",
-                        "/a%0D%0AX:1",
-                        "/");
-        for (var target : targets.entrySet()) {
-            var response =
-                    browserLogin("httpd_username=a&httpd_password=p&next=" + target.getKey());
-            assertThat(response.headers().firstValue("Location")).hasValue(target.getValue());
+                        "https://other.example",
+                        "/\\other.example",
+                        "/a\r\nX:1",
+                        "/a/../../other",
+                        "/a/%2E./%2e%2e/other")) {
+            assertThat(pageAfterLogin(other)).as(other).isEqualTo("./console/");
+        }
+    }
+
+    private String pageAfterLogin(String next) throws Exception {
+        return browserLogin("httpd_username=a&httpd_password=p&next=" + Urls.encode(next))
+                .headers()
+                .firstValue("Location")
+                .orElseThrow();
+    }
+
+    @Test
+    void the_console_learns_the_kind_of_login_without_a_session() throws Exception {
+        for (Login login : Login.values()) {
+            service.reconfigure(RunningService.plain(login, false));
+            assertThat(service.get("/login", "Accept", RunningService.JSON).body())
+                    .contains("\"node\":\"node1\"")
+                    .contains("\"login\":\"" + login.name().toLowerCase(Locale.ROOT) + "\"");
+        }
+        assertThat(daemon.calls("web me")).isEmpty();
+    }
+
+    @Test
+    void a_login_works_through_a_proxy_that_replaces_the_host() throws Exception {
+        daemon.answer("web login", SESSION);
+        var response =
+                service.post(
+                        "/login",
+                        "{\"username\":\"admin\",\"password\":\"p\"}",
+                        "Origin",
+                        "https://proxy.example",
+                        "Sec-Fetch-Site",
+                        "same-origin",
+                        "X-Forwarded-Prefix",
+                        "/safekit/");
+        assertThat(response.headers().firstValue("Set-Cookie").orElseThrow())
+                .startsWith("sessionSK=fresh; Path=/safekit/;");
+    }
+
+    @Test
+    void no_page_has_an_absolute_link() throws Exception {
+        service.reconfigure(RunningService.plain(Login.PASSWORD, true));
+        for (String path :
+                List.of(
+                        "/login",
+                        "/login/",
+                        "/swagger-ui",
+                        "/swagger-ui/",
+                        "/keymgmt/keymgmt.html")) {
+            List<MatchResult> links =
+                    Pattern.compile("(?:href|src|action)=\"([^\"]*)")
+                            .matcher(service.get(path).body())
+                            .results()
+                            .toList();
+            assertThat(links).as(path).isNotEmpty();
+            for (MatchResult link : links) {
+                String target = URI.create("/prefix" + path).resolve(link.group(1)).toString();
+                assertThat(target).startsWith("/prefix/");
+                assertThat(service.get(target.substring("/prefix".length())).statusCode())
+                        .as(target)
+                        .isEqualTo(200);
+            }
         }
     }
 
@@ -95,21 +158,17 @@ class PagesTest extends ServiceTestBase {
         assertThat(refused.body())
                 .contains("&quot;&gt;&lt;b&gt;", "&lt;i&gt;wrong")
                 .doesNotContain("<b>", "<i>", "hunter22");
-
-        daemon.answer("web me", new SessionInfo("<b>%s", Role.MONITOR, null, null));
-        var start = service.get("/");
-        assertThat(start.body()).contains("&lt;b&gt;%s", "Monitor");
-        assertThat(start.headers().firstValue("Content-Security-Policy").orElseThrow())
+        assertThat(refused.headers().firstValue("Content-Security-Policy").orElseThrow())
                 .contains("default-src 'none'", "frame-ancestors 'none'")
                 .doesNotContain("unsafe");
-        assertThat(start.headers().firstValue("Cache-Control")).hasValue("no-store");
+        assertThat(refused.headers().firstValue("Cache-Control")).hasValue("no-store");
     }
 
     @Test
     void openid_ties_the_answer_to_the_browser() throws Exception {
         service.reconfigure(RunningService.plain(Login.OPENID, false));
         assertThat(service.get("/login").body())
-                .contains("href=\"/openid\"")
+                .contains("href=\"./openid?next=%2Fconsole%2F\"")
                 .doesNotContain("password");
         daemon.answer(
                 "web openid begin", new OpenIdRedirect("https://provider.example/a?b=c", "tie"));
@@ -131,6 +190,26 @@ class PagesTest extends ServiceTestBase {
     }
 
     @Test
+    void openid_returns_to_the_page_below_the_path_of_a_proxy() throws Exception {
+        service.reconfigure(RunningService.plain(Login.OPENID, false));
+        daemon.answer("web openid begin", new OpenIdRedirect("https://provider.example", "tie"));
+        daemon.answer("web openid finish", SESSION);
+        String page = "/console/en/logs?text=a%20b&type=E";
+        List<String> cookies =
+                service.get("/openid?next=" + Urls.encode(page), "X-Forwarded-Prefix", "/safekit")
+                        .headers()
+                        .allValues("Set-Cookie");
+        assertThat(daemon.next("web openid begin").value("redirect"))
+                .isEqualTo("http://node1:9010/safekit/openid");
+        assertThat(cookies).hasSize(2).allMatch(each -> each.contains("Path=/safekit/openid;"));
+
+        String sent =
+                String.join("; ", cookies.stream().map(each -> each.split(";", 2)[0]).toList());
+        var finish = service.get("/openid?code=1&state=a", "Cookie", sent, "Accept", "text/html");
+        assertThat(finish.headers().firstValue("Location")).hasValue("." + page);
+    }
+
+    @Test
     void the_page_for_keys_needs_its_setting_and_a_login() throws Exception {
         String page = "/keymgmt/keymgmt.html";
         assertThat(problem(service.get(page), 404, Code.NOT_FOUND).correction())
@@ -139,7 +218,7 @@ class PagesTest extends ServiceTestBase {
         assertThat(service.get(page).body()).contains("/static/keymgmt.js");
         daemon.on("web me", call -> call.fail(Problem.of(Code.UNAUTHENTICATED, "no session")));
         assertThat(service.get(page).headers().firstValue("Location"))
-                .hasValue("/login?next=" + page);
+                .hasValue("../login?next=" + page);
     }
 
     @Test

@@ -48,7 +48,7 @@ final class RunningService implements AutoCloseable {
     RunningService(Path directory, Limits limits) throws IOException, InterruptedException {
         socket = directory.resolve("socket");
         daemon = new ScriptedDaemon(socket);
-        server = new WebServer(socket, limits);
+        server = new WebServer(socket, directory.resolve("console"), limits);
         var run =
                 new FutureTask<>(
                         () -> {

@@ -158,7 +158,9 @@ public final class OpenIdLogin {
             URI url = new URI(redirect);
             return redirect.length() <= MAX_REDIRECT_LENGTH
                     && "https".equals(url.getScheme())
-                    && "/openid".equals(url.getRawPath())
+                    && url.getRawPath() != null
+                    // A reverse proxy may serve the service below a path.
+                    && url.getRawPath().endsWith("/openid")
                     && url.getRawQuery() == null
                     && url.getRawFragment() == null;
         } catch (URISyntaxException _) {
