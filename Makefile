@@ -11,6 +11,7 @@ SIM := $(JDK25)/bin/java -XX:+UseSerialGC -cp core/target/classes:sim/target/cla
 
 BENCH := $(JDK25)/bin/java --enable-native-access=safekit.lab -p lab/target/classes:bench/target/classes \
     $(if $(BEFORE),-Dsafekit.before=target/before/target/safekit) -m safekit.bench/safekit.bench.run.Main
+NPM_RUN := packaging/npm-run
 BUILT := target/safekit/Application_Modules/demo/notes.safe
 ROUNDS := 100
 FIRST_RELEASE := 8d86165
@@ -19,14 +20,14 @@ checkout = rm -rf target/before && git clone -q . target/before && git -C target
 # Java compiles for speed here, as it does in use.
 LONG_LAB := mvn -B -pl lab test -Pacceptance -Dlab.java.options=
 
-.PHONY: help test test-all prepare-demo prepare-test prepare-packages unit check formatted lint format sim dist packages check-packages test-packages test-month try-packages lab compatibility demo bench soak days classes clean
+.PHONY: help test test-all prepare-demo prepare-test prepare-packages unit check formatted lint format sim dist packages check-packages test-packages test-month try-packages lab stories compatibility demo bench soak days classes clean
 
 help:
-	@echo "make test     unit tests and the main acceptance tests, then the time of each class"
+	@echo "make test     unit tests, the main acceptance tests and the main stories, then the time of each class"
 	@echo "make test-all also the slow variants and repetitions"
 	@echo "make unit     unit and property tests, simulation, file system, network"
 	@echo "make check    format, lint and the unit tests of make test: before each commit"
-	@echo "make lint     compiles sources and tests with Error Prone and NullAway"
+	@echo "make lint     compiles sources and tests with Error Prone and NullAway; ESLint and tsc for the console"
 	@echo "make format   formats the sources"
 	@echo "make dist     builds target/safekit, a relocatable installation"
 	@echo "make packages builds a .deb and an .rpm in target/packages"
@@ -35,6 +36,7 @@ help:
 	@echo "make test-month  an administrator's first month with Debian's applications on two hosts with systemd"
 	@echo "make try-packages  installs, upgrades and removes them on two hosts with systemd"
 	@echo "make lab      acceptance tests on lab hosts: TEST=MirrorTest for one class, SEED and ACTS for AdministratorTest"
+	@echo "make stories  the console in Chromium against lab hosts: STORY=file for one"
 	@echo "make compatibility  the acceptance tests of the first release on today's tree: TEST as above"
 	@echo "make demo     a failover on two hosts, then a farm of three: ARGS=--exit to end by itself"
 	@echo "make bench    figures and their baselines: AREA=failover, farm, footprint, replication, resync, sim, web; QUICK=1; for replication BEFORE=commit"
@@ -44,9 +46,11 @@ help:
 
 test: UNIT_OPTIONS = $(UNIT_QUICK)
 test: LAB_OPTIONS = $(LAB_QUICK)
+test: STORY_OPTIONS = --grep @quick
 test test-all: prepare-test
 	rm -rf */target/surefire-reports
-	$(MAKE) unit lab UNIT_OPTIONS='$(UNIT_OPTIONS)' LAB_OPTIONS='$(LAB_OPTIONS)'
+	$(MAKE) unit lab stories UNIT_OPTIONS='$(UNIT_OPTIONS)' LAB_OPTIONS='$(LAB_OPTIONS)' \
+	    STORY_OPTIONS='$(STORY_OPTIONS)'
 	packaging/test-times
 
 # Installs what is missing on this machine before anything is built.
@@ -54,20 +58,26 @@ prepare-demo prepare-test prepare-packages:
 	packaging/prepare $(@:prepare-%=%)
 
 unit:
+	$(NPM_RUN) test
 	$(SIDE_BY_SIDE) test $(UNIT_OPTIONS)
 
 # Formatting is checked by a formatter that runs inside Maven, so Maven itself runs on JDK 25 here.
 formatted:
 	JAVA_HOME=$(JDK25) $(MVN) spotless:check
+	$(NPM_RUN) formatted
 
 lint:
 	$(SIDE_BY_SIDE) -Plint test-compile
+	$(NPM_RUN) typecheck
+	$(NPM_RUN) lint
 
 check: formatted lint
+	$(NPM_RUN) test
 	$(SIDE_BY_SIDE) -q test $(UNIT_QUICK)
 
 format:
 	JAVA_HOME=$(JDK25) $(MVN) spotless:apply
+	$(NPM_RUN) format
 
 dist:
 	packaging/dist
@@ -105,6 +115,10 @@ lab: prepare-test $(BUILT)
 	    $(if $(SEED),-Dadmin.seed=$(SEED)) $(if $(ACTS),-Dadmin.acts=$(ACTS)) \
 	    || { test ! -e lab/target/failures.txt || head -n 31 lab/target/failures.txt; exit 1; }
 
+stories: prepare-test $(BUILT)
+	$(MVN) compile -pl lab
+	$(NPM_RUN) stories $(STORY_OPTIONS) $(notdir $(STORY))
+
 # The first release's own tests drive today's tree, as scripts that were written for it would.
 compatibility: prepare-test $(BUILT)
 	$(call checkout,$(FIRST_RELEASE))
@@ -119,7 +133,8 @@ demo: prepare-demo $(BUILT)
 
 # Only when a source is newer: tests, demo and figures need a tree, not a new one.
 $(BUILT): $(shell find core/src/main api/src/main linux/src/main replication/src/main node/src/main \
-    cli/src/main web/src/main packaging pom.xml -type f -not -path '*/target/*')
+    cli/src/main web/src/main packaging pom.xml console docs/manual \
+    \( -name target -o -path console/node_modules -o -path console/stories \) -prune -o -type f -print)
 	packaging/dist
 
 # An area that cannot be measured is refused before the tree is built.
