@@ -33,6 +33,8 @@ export async function selectLanguage(): Promise<Language> {
     lng: language,
     defaultNS: 'common',
     resources: { [language]: (await TRANSLATIONS[language]()).default },
+    // The brackets make a missing key stand out, also for the stories.
+    parseMissingKeyHandler: (key, fallback) => fallback ?? `⟦${key}⟧`,
     // React escapes all text.
     interpolation: { escapeValue: false },
   });

@@ -9,6 +9,7 @@ module safekit.lab {
     requires static transitive org.jspecify;
 
     exports safekit.lab.administrator;
+    exports safekit.lab.console;
     exports safekit.lab.host;
     exports safekit.lab.notes;
     exports safekit.lab.observe;
