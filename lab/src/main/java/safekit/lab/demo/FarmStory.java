@@ -13,7 +13,7 @@ import safekit.lab.product.FarmTemplate;
 import safekit.lab.product.Node;
 import safekit.lab.product.Servers;
 
-/** The second half of the demonstration: three servers share the clients of one address. */
+/** The second part of the demonstration: three servers share the clients of one address. */
 final class FarmStory implements AutoCloseable {
     private static final int CLIENTS = 60;
     private static final Duration SETTLED = Duration.ofSeconds(30);
@@ -134,11 +134,6 @@ final class FarmStory implements AutoCloseable {
                                             node.resource(FarmTemplate.SHARE))
                             : node.name() + ": no power");
         }
-    }
-
-    /** The address of the test page, for whoever watches the demonstration. */
-    String page() {
-        return "http://%s:%d/safekit/mosaic.html".formatted(servers.virtualAddress(), Servers.PORT);
     }
 
     String describe() {

@@ -2,20 +2,18 @@ package safekit.lab.demo;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 import safekit.lab.host.Await;
 import safekit.lab.host.Lab;
 import safekit.lab.notes.NotesClient;
 import safekit.lab.notes.NotesOracle;
 import safekit.lab.observe.Watch;
-import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 import safekit.lab.product.Pair;
 
 /**
- * Runs the demonstration. Arguments: {@code --exit} ends it after the last chapter instead of
- * waiting for Ctrl-C; {@code --timeout=SECONDS} is the heartbeat timeout of the module (3). Exit
+ * Runs the demonstration. Arguments: {@code --exit} ends it as soon as the console answers, instead
+ * of waiting for Ctrl-C; {@code --timeout=SECONDS} is the heartbeat timeout of the module (3). Exit
  * codes: 0 all went well, 1 something did not. Needs root and target/safekit.
  */
 public final class Main {
@@ -51,8 +49,11 @@ public final class Main {
             telling(pair::describe, () -> mirror(pair));
             try (var farm = new FarmStory(narrator)) {
                 telling(farm::describe, farm::tell);
+            }
+            try (var console = new ConsoleStory(narrator, pair)) {
+                telling(pair::describe, console::setUp);
                 if (stay) {
-                    stayUp(pair, farm);
+                    console.stay();
                 }
             }
         }
@@ -100,7 +101,7 @@ public final class Main {
         narrator.fact("$ safekit second -m notes   (node2: it copies the data)");
         pair.node2().second().becomes("SECOND Ready");
         pair.node1().becomes("PRIM Ready");
-        states(pair);
+        narrator.states(pair.nodes());
     }
 
     private void write(NotesClient client) {
@@ -119,7 +120,7 @@ public final class Main {
         client.awaitProgress(SERVICE_BACK, narrator);
         long outage = client.longestOutageSince(start).toMillis();
         pair.node2().becomes("ALONE Ready");
-        states(pair);
+        narrator.states(pair.nodes());
         narrator.fact(
                 "Outage seen by the client: %.1f s, of which %.1f s are the configured timeout."
                         .formatted(outage / 1000.0, module.timeout().toMillis() / 1000.0));
@@ -132,7 +133,7 @@ public final class Main {
         pair.node1().boot();
         pair.node1().start().becomes("SECOND Ready");
         pair.node2().becomes("PRIM Ready");
-        states(pair);
+        narrator.states(pair.nodes());
         pair.node1().log().stream().filter(line -> line.contains(COPIED)).forEach(narrator::fact);
     }
 
@@ -143,7 +144,7 @@ public final class Main {
         pair.node1().becomes("PRIM Ready");
         pair.node2().becomes("SECOND Ready");
         client.awaitProgress(SERVICE_BACK, narrator);
-        states(pair);
+        narrator.states(pair.nodes());
         narrator.fact(
                 "Interruption seen by the client: %.1f s."
                         .formatted(client.longestOutageSince(start).toMillis() / 1000.0));
@@ -166,26 +167,6 @@ public final class Main {
         differences.stream().limit(SHOWN_DIFFERENCES).forEach(narrator::fact);
         if (!verdict.lost().isEmpty() || !differences.isEmpty() || watch.mostServersAtOnce() != 1) {
             throw new AssertionError("a promise was broken");
-        }
-    }
-
-    private void stayUp(Pair pair, FarmStory farm) {
-        narrator.chapter("All nodes stay up until Ctrl-C");
-        Node node = pair.node1();
-        narrator.fact("The mirror's service, inside its lab: http:/" + pair.service() + "/notes");
-        narrator.fact("A shell on node1: " + node.host().shellCommand());
-        narrator.fact("There: " + node.safe().resolve("safekit") + " state -m notes -v");
-        narrator.fact("The farm's servers, inside their lab, as a mosaic: " + farm.page());
-        try {
-            new CountDownLatch(1).await();
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private void states(Pair pair) {
-        for (Node node : pair.nodes()) {
-            narrator.fact(node.name() + ": " + (node.host().isOn() ? node.state() : "no power"));
         }
     }
 

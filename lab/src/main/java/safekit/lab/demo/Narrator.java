@@ -6,8 +6,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import safekit.lab.host.Await;
+import safekit.lab.product.Node;
 
 /**
  * Prints what happens in the demonstration: numbered chapters, facts, and one line of progress for
@@ -52,6 +54,13 @@ final class Narrator implements Await.Progress {
     void fact(String text) {
         endProgress();
         text.lines().forEach(line -> out.println("   " + line));
+    }
+
+    /** Prints the state of the module on each node. */
+    void states(List<Node> nodes) {
+        for (Node node : nodes) {
+            fact(node.name() + ": " + (node.host().isOn() ? node.state() : "no power"));
+        }
     }
 
     @Override
