@@ -152,7 +152,7 @@ paths:
           type: string
       - name: expect
         in: query
-        description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+        description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
         schema:
           type: string
       - name: accept
@@ -256,6 +256,25 @@ paths:
                 $ref: '#/components/schemas/StateReport'
         default:
           $ref: '#/components/responses/Problem'
+  /layout:
+    get:
+      operationId: getLayout
+      tags:
+      - monitoring
+      summary: Show the networks, virtual IP addresses and directories of the modules
+      description: Describes the applied configuration of the cluster and of this node's modules.
+      x-role: Monitor
+      x-operation: layout
+      x-command: safekit layout
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Layout'
+        default:
+          $ref: '#/components/responses/Problem'
   /modules/{module}/why:
     get:
       operationId: getModuleWhy
@@ -279,13 +298,20 @@ paths:
         description: Explain the state at this time, given as YYYY-MM-DD[ hh:mm:ss][Z]
         schema:
           type: string
+      - name: id
+        in: query
+        description: Explain the state at this log line, as history log numbers it
+        schema:
+          type: integer
+          format: int64
+          minimum: 0
       responses:
         '200':
           description: The result
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Explanation'
+                $ref: '#/components/schemas/StateExplanation'
         default:
           $ref: '#/components/responses/Problem'
   /modules/{module}/log/recent:
@@ -546,7 +572,7 @@ paths:
                   description: Always write the assignment to the module's log
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               required:
               - value
               additionalProperties: false
@@ -593,7 +619,7 @@ paths:
                   - checked the disk
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               required:
               - message
               additionalProperties: false
@@ -640,7 +666,7 @@ paths:
                   - checked the disk
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               required:
               - message
               additionalProperties: false
@@ -788,6 +814,16 @@ paths:
         description: Only lines that contain this text, in any case
         schema:
           type: string
+      - name: from
+        in: query
+        description: Only lines of this time or later, as YYYY-MM-DD[ hh:mm:ss][Z] or in ISO 8601 with an offset
+        schema:
+          type: string
+      - name: until
+        in: query
+        description: Only lines of this time or earlier; a day without a time is included
+        schema:
+          type: string
       responses:
         '200':
           description: The result
@@ -797,6 +833,42 @@ paths:
                 $ref: '#/components/schemas/LogPage'
             text/plain: {}
             text/csv: {}
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/log/{id}/output:
+    get:
+      operationId: getModuleLogByIdOutput
+      tags:
+      - monitoring
+      summary: Show the output of a script that a module has run
+      description: Of a long output, the last 128 KiB are shown.
+      x-role: Monitor
+      x-operation: history script
+      x-command: safekit history script -m AM --id ID
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: id
+        in: path
+        required: true
+        example: 1
+        description: The script's line of level S, as history log numbers it
+        schema:
+          type: integer
+          format: int64
+          minimum: 0
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ScriptLog'
         default:
           $ref: '#/components/responses/Problem'
   /modules/{module}/resources/{resource}/history:
@@ -906,7 +978,7 @@ paths:
               properties:
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               additionalProperties: false
             example: {}
       responses:
@@ -971,7 +1043,7 @@ paths:
               properties:
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               additionalProperties: false
             example: {}
       responses:
@@ -1042,7 +1114,7 @@ paths:
                   description: Fail after waiting this long for one node; 0 means no limit
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               additionalProperties: false
             example: {}
       responses:
@@ -1113,7 +1185,7 @@ paths:
                   description: Fail after waiting this long for one node; 0 means no limit
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               additionalProperties: false
             example: {}
       responses:
@@ -1178,7 +1250,7 @@ paths:
               properties:
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               additionalProperties: false
             example: {}
       responses:
@@ -1243,7 +1315,7 @@ paths:
               properties:
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               additionalProperties: false
             example: {}
       responses:
@@ -1308,7 +1380,7 @@ paths:
               properties:
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               additionalProperties: false
             example: {}
       responses:
@@ -1376,7 +1448,7 @@ paths:
                   description: Do not resync the new secondary until safekit second is run there
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               additionalProperties: false
             example: {}
       responses:
@@ -1444,7 +1516,7 @@ paths:
                   description: Make the next resync compare all data
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               additionalProperties: false
             example: {}
       responses:
@@ -1509,7 +1581,7 @@ paths:
               properties:
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
                 accept:
                   type: array
                   items:
@@ -1587,7 +1659,7 @@ paths:
                   description: Make the next resync compare all data
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
                 accept:
                   type: array
                   items:
@@ -1664,7 +1736,7 @@ paths:
                   - '2026-12-19'
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
                 accept:
                   type: array
                   items:
@@ -1891,7 +1963,7 @@ paths:
               properties:
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               additionalProperties: false
             example: {}
       responses:
@@ -1929,7 +2001,7 @@ paths:
               properties:
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               additionalProperties: false
             example: {}
       responses:
@@ -2134,7 +2206,7 @@ paths:
                   description: A note that safekit status shows
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               additionalProperties: false
             example: {}
       responses:
@@ -2199,7 +2271,7 @@ paths:
               properties:
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               additionalProperties: false
             example: {}
       responses:
@@ -2352,7 +2424,7 @@ paths:
                   - 'on'
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               required:
               - value
               additionalProperties: false
@@ -2402,7 +2474,7 @@ paths:
                   - 'on'
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               required:
               - value
               additionalProperties: false
@@ -2454,7 +2526,7 @@ paths:
                   - 'on'
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               required:
               - value
               additionalProperties: false
@@ -2500,7 +2572,7 @@ paths:
                   - batch
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               required:
               - class
               additionalProperties: false
@@ -2546,7 +2618,7 @@ paths:
                   - batch
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               required:
               - class
               additionalProperties: false
@@ -2623,7 +2695,7 @@ paths:
                   - 'on'
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               required:
               - value
               additionalProperties: false
@@ -3036,7 +3108,7 @@ paths:
               properties:
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               additionalProperties: false
             example: {}
       responses:
@@ -3081,7 +3153,7 @@ paths:
           type: string
       - name: expect
         in: query
-        description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+        description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
         schema:
           type: string
       - name: wait
@@ -3161,7 +3233,7 @@ paths:
                   description: The other node of a mirror, in a cluster of more than two nodes
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               additionalProperties: false
             example: {}
       responses:
@@ -3230,7 +3302,7 @@ paths:
                   description: The nodes, separated by commas, or * for all
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               additionalProperties: false
             example: {}
       responses:
@@ -3329,7 +3401,7 @@ paths:
           type: string
       - name: expect
         in: query
-        description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+        description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
         schema:
           type: string
       - name: wait
@@ -3470,7 +3542,7 @@ paths:
                   - 2026-12-01_18-30-00
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               required:
               - date
               additionalProperties: false
@@ -4841,7 +4913,7 @@ paths:
               properties:
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               additionalProperties: false
             example: {}
       responses:
@@ -4919,7 +4991,7 @@ paths:
                   - backup7
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
                 accept:
                   type: array
                   items:
@@ -5009,7 +5081,7 @@ paths:
                   - backup7
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
                 accept:
                   type: array
                   items:
@@ -5086,7 +5158,7 @@ paths:
               properties:
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               additionalProperties: false
             example: {}
       responses:
@@ -5150,7 +5222,7 @@ paths:
               properties:
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               additionalProperties: false
             example: {}
       responses:
@@ -5278,7 +5350,7 @@ paths:
                   description: A quarantine, or all quarantines of the module on this node
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               additionalProperties: false
             example: {}
       responses:
@@ -5353,7 +5425,7 @@ paths:
                   - 20261220T031000Z-5f1c8a60b2e94d77
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
                 accept:
                   type: array
                   items:
@@ -5453,7 +5525,7 @@ paths:
               properties:
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               additionalProperties: false
             example: {}
       responses:
@@ -5517,7 +5589,7 @@ paths:
               properties:
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               additionalProperties: false
             example: {}
       responses:
@@ -5597,7 +5669,7 @@ paths:
                   - all
                 expect:
                   type: string
-                  description: Fail with 412 unless the module is in this state, such as PRIM or PRIM Ready
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
               required:
               - first
               - second
@@ -6223,6 +6295,8 @@ components:
           type: string
         signature:
           type: string
+        time:
+          type: string
       required:
       - node
       - module
@@ -6230,6 +6304,7 @@ components:
       - id
       - date
       - signature
+      - time
     ClusterSignatures:
       type: object
       properties:
@@ -6255,11 +6330,14 @@ components:
           type: string
         locked:
           type: boolean
+        time:
+          type: string
       required:
       - node
       - signature
       - date
       - locked
+      - time
     ClusterStatus:
       type: object
       properties:
@@ -6303,7 +6381,9 @@ components:
         steps:
           type: array
           items:
-            $ref: '#/components/schemas/MatterStep'
+            $ref: '#/components/schemas/Remedy'
+        suspension:
+          $ref: '#/components/schemas/ClusterStatusSuspended'
       required:
       - level
       - module
@@ -6324,12 +6404,21 @@ components:
         percent:
           type: integer
           format: int32
+        rule:
+          type: string
+        end:
+          type: string
+        why:
+          type: string
       required:
       - node
       - state
       - substate
       - copy
       - percent
+      - rule
+      - end
+      - why
     ClusterStatusModule:
       type: object
       properties:
@@ -6372,6 +6461,27 @@ components:
       - node
       - heard
       - silence
+    ClusterStatusSuspended:
+      type: object
+      properties:
+        kind:
+          type: string
+        node:
+          type: string
+        author:
+          type: string
+        since:
+          type: string
+        until:
+          type: string
+        reason:
+          type: string
+      required:
+      - kind
+      - node
+      - author
+      - since
+      - reason
     CommandHistory:
       type: object
       properties:
@@ -6442,6 +6552,8 @@ components:
         date:
           type: string
         author:
+          type: string
+        time:
           type: string
       required:
       - date
@@ -6692,7 +6804,7 @@ components:
         steps:
           type: array
           items:
-            $ref: '#/components/schemas/MatterStep'
+            $ref: '#/components/schemas/Remedy'
       required:
       - level
       - module
@@ -6851,6 +6963,166 @@ components:
       - author
       - state
       - started
+    Layout:
+      type: object
+      properties:
+        node:
+          type: string
+        nodes:
+          type: array
+          items:
+            type: string
+        lans:
+          type: array
+          items:
+            $ref: '#/components/schemas/LayoutNetwork'
+        web:
+          $ref: '#/components/schemas/LayoutWeb'
+        modules:
+          type: array
+          items:
+            $ref: '#/components/schemas/LayoutModule'
+      required:
+      - node
+      - nodes
+      - lans
+      - modules
+    LayoutFarmGroup:
+      type: object
+      properties:
+        name:
+          type: string
+        resource:
+          type: string
+        rules:
+          type: array
+          items:
+            $ref: '#/components/schemas/LayoutRule'
+      required:
+      - name
+      - resource
+      - rules
+    LayoutHeartbeat:
+      type: object
+      properties:
+        ident:
+          type: string
+        lan:
+          type: string
+        resource:
+          type: string
+        replication:
+          type: boolean
+      required:
+      - ident
+      - lan
+      - resource
+      - replication
+    LayoutModule:
+      type: object
+      properties:
+        module:
+          type: string
+        mode:
+          type: string
+        nodes:
+          type: array
+          items:
+            type: string
+        virtualIps:
+          type: array
+          items:
+            $ref: '#/components/schemas/LayoutVirtualIp'
+        heartbeats:
+          type: array
+          items:
+            $ref: '#/components/schemas/LayoutHeartbeat'
+        replication:
+          $ref: '#/components/schemas/LayoutReplication'
+        farmLans:
+          type: array
+          items:
+            type: string
+        groups:
+          type: array
+          items:
+            $ref: '#/components/schemas/LayoutFarmGroup'
+        witness:
+          type: boolean
+      required:
+      - module
+      - mode
+      - nodes
+      - virtualIps
+      - heartbeats
+      - farmLans
+      - groups
+      - witness
+    LayoutNetwork:
+      type: object
+      properties:
+        name:
+          type: string
+        addresses:
+          type: object
+          additionalProperties:
+            type: string
+      required:
+      - name
+      - addresses
+    LayoutReplication:
+      type: object
+      properties:
+        lan:
+          type: string
+        async:
+          type: string
+        directories:
+          type: array
+          items:
+            type: string
+      required:
+      - lan
+      - async
+      - directories
+    LayoutRule:
+      type: object
+      properties:
+        address:
+          type: string
+        port:
+          type: integer
+          format: int32
+        protocol:
+          type: string
+        filter:
+          type: string
+      required:
+      - address
+      - port
+      - protocol
+      - filter
+    LayoutVirtualIp:
+      type: object
+      properties:
+        address:
+          type: string
+        where:
+          type: string
+      required:
+      - address
+      - where
+    LayoutWeb:
+      type: object
+      properties:
+        scheme:
+          type: string
+        port:
+          type: integer
+          format: int32
+      required:
+      - scheme
+      - port
     LogExcerpt:
       type: object
       properties:
@@ -6914,19 +7186,6 @@ components:
           type: boolean
       required:
       - limitReached
-    MatterStep:
-      type: object
-      properties:
-        when:
-          type: string
-        node:
-          type: string
-        command:
-          type: string
-      required:
-      - when
-      - node
-      - command
     MetricFamily:
       type: object
       properties:
@@ -7386,6 +7645,36 @@ components:
       - module
       - state
       - substate
+    Remedy:
+      type: object
+      properties:
+        when:
+          type: string
+        node:
+          type: string
+        command:
+          type: string
+        action:
+          $ref: '#/components/schemas/RemedyAction'
+      required:
+      - when
+      - node
+      - command
+    RemedyAction:
+      type: object
+      properties:
+        operation:
+          type: string
+        module:
+          type: string
+        arguments:
+          type: object
+          additionalProperties:
+            type: string
+      required:
+      - operation
+      - module
+      - arguments
     ResourceHistory:
       type: object
       properties:
@@ -7470,6 +7759,23 @@ components:
       - mode
       - role
       - backup
+    ScriptLog:
+      type: object
+      properties:
+        file:
+          type: string
+        size:
+          type: integer
+          format: int64
+        truncated:
+          type: boolean
+        text:
+          type: string
+      required:
+      - file
+      - size
+      - truncated
+      - text
     SessionInfo:
       type: object
       properties:
@@ -7488,6 +7794,45 @@ components:
       required:
       - user
       - role
+    StateExplanation:
+      type: object
+      properties:
+        module:
+          type: string
+        lines:
+          type: array
+          items:
+            type: string
+        state:
+          type: string
+        causes:
+          type: array
+          items:
+            $ref: '#/components/schemas/StateExplanationEntry'
+        peer:
+          type: array
+          items:
+            $ref: '#/components/schemas/StateExplanationEntry'
+      required:
+      - module
+      - lines
+      - state
+      - causes
+      - peer
+    StateExplanationEntry:
+      type: object
+      properties:
+        logId:
+          type: integer
+          format: int64
+        time:
+          type: string
+        text:
+          type: string
+      required:
+      - logId
+      - time
+      - text
     StateReport:
       type: object
       properties:
@@ -7589,6 +7934,12 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/TimelineMissingNode'
+        time:
+          type: string
+        clocks:
+          type: array
+          items:
+            $ref: '#/components/schemas/TimelineClock'
       required:
       - changes
       - more
@@ -7612,6 +7963,21 @@ components:
       - time
       - node
       - state
+    TimelineClock:
+      type: object
+      properties:
+        node:
+          type: string
+        offsetMillis:
+          type: integer
+          format: int64
+        errorMillis:
+          type: integer
+          format: int64
+      required:
+      - node
+      - offsetMillis
+      - errorMillis
     TimelineMissingNode:
       type: object
       properties:

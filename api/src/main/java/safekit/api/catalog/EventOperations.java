@@ -12,6 +12,7 @@ import safekit.api.event.EncodedEvent;
 import safekit.api.event.Event;
 import safekit.api.event.LogPage;
 import safekit.api.event.ResourceHistory;
+import safekit.api.event.ScriptLog;
 import safekit.api.event.Timeline;
 
 /** The operations that follow events and read the history of a module. */
@@ -60,6 +61,26 @@ public final class EventOperations {
                     .asOption("--contains", "text")
                     .described("only lines that contain this text, in any case");
 
+    public static final Parameter<String> FROM =
+            Parameter.text("from")
+                    .asOption("--from", "date")
+                    .suggesting(Parameter.Suggestions.DATES)
+                    .described(
+                            "only lines of this time or later, as YYYY-MM-DD[ hh:mm:ss][Z] or in ISO 8601 with an offset");
+
+    public static final Parameter<String> UNTIL =
+            Parameter.text("until")
+                    .asOption("--until", "date")
+                    .suggesting(Parameter.Suggestions.DATES)
+                    .described(
+                            "only lines of this time or earlier; a day without a time is included");
+
+    public static final Parameter<Long> LINE =
+            Parameter.longNumber("id")
+                    .asOption("--id", "ID")
+                    .required()
+                    .described("the script's line of level S, as history log numbers it");
+
     public static final Parameter<String> RESOURCE =
             Parameter.name("resource")
                     .asOption("-r", "class.id")
@@ -104,10 +125,18 @@ public final class EventOperations {
             SUBJECT.query("history log", Role.MONITOR, LogPage.class)
                     .summary("search and page through a module's log, newest line first")
                     .description("For the next page, pass the id of the last line to --before.")
-                    .with(Common.MODULE, BEFORE, AFTER, LIMIT, LEVELS, CONTAINS)
+                    .with(Common.MODULE, BEFORE, AFTER, LIMIT, LEVELS, CONTAINS, FROM, UNTIL)
                     .example(
                             "safekit history log -m db --contains heartbeat",
                             "find out when heartbeats were lost")
+                    .add();
+
+    public static final Operation<ScriptLog> SCRIPT_HISTORY =
+            SUBJECT.query("history script", Role.MONITOR, ScriptLog.class)
+                    .summary("show the output of a script that a module has run")
+                    .description("Of a long output, the last 128 KiB are shown.")
+                    .with(Common.MODULE, LINE)
+                    .example("safekit history script -m db --id 412", "see why start_prim failed")
                     .add();
 
     public static final Operation<ResourceHistory> RESOURCE_HISTORY =

@@ -17,10 +17,12 @@ import safekit.api.monitoring.CommandHistory;
 import safekit.api.monitoring.Explanation;
 import safekit.api.monitoring.HealthFacts;
 import safekit.api.monitoring.HealthReport;
+import safekit.api.monitoring.Layout;
 import safekit.api.monitoring.LogExcerpt;
 import safekit.api.monitoring.LogMessage;
 import safekit.api.monitoring.NodeStatus;
 import safekit.api.monitoring.ResourceValue;
+import safekit.api.monitoring.StateExplanation;
 import safekit.api.monitoring.StateReport;
 import safekit.api.monitoring.VersionReport;
 
@@ -87,6 +89,11 @@ public final class MonitoringOperations {
                     .asOption("--at", "date")
                     .suggesting(Suggestions.DATES)
                     .described("explain the state at this time, given as YYYY-MM-DD[ hh:mm:ss][Z]");
+    public static final Parameter<Long> LOG_ID =
+            Parameter.longNumber("id")
+                    .asOption("--id", "ID")
+                    .described("explain the state at this log line, as history log numbers it");
+
     public static final Parameter<String> MESSAGE =
             Parameter.text("message").asWord("message").required().described("the text to write");
 
@@ -139,12 +146,21 @@ public final class MonitoringOperations {
                     .example("safekit state -v -m db", "list the resources of db")
                     .add();
 
-    public static final Operation<Explanation> WHY =
-            SUBJECT.query("why", Role.MONITOR, Explanation.class)
+    public static final Operation<Layout> LAYOUT =
+            SUBJECT.query("layout", Role.MONITOR, Layout.class)
+                    .summary(
+                            "show the networks, virtual IP addresses and directories of the modules")
+                    .description(
+                            "Describes the applied configuration of the cluster and of this node's modules.")
+                    .example("safekit layout", "see which network carries the replication")
+                    .add();
+
+    public static final Operation<StateExplanation> WHY =
+            SUBJECT.query("why", Role.MONITOR, StateExplanation.class)
                     .summary("explain what led to a module's state")
                     .description(
                             "Reads only the module's log on this node, so it also works while the module is stopped or the other node is unreachable.")
-                    .with(MODULE, AT)
+                    .with(MODULE, AT, LOG_ID)
                     .is(Trait.EVERYDAY)
                     .example(
                             "safekit why -m db --at \"2026-12-20 03:10:00\"",

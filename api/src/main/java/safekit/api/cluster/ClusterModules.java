@@ -18,9 +18,16 @@ public record ClusterModules(
 
     /**
      * @param date when it was configured, in the local time of the answering node
+     * @param time the same moment in ISO 8601
      */
     public record Entry(
-            String node, String module, String mode, int id, String date, String signature) {}
+            String node,
+            String module,
+            String mode,
+            int id,
+            String date,
+            String signature,
+            String time) {}
 
     @Override
     public void print(Printer out) {

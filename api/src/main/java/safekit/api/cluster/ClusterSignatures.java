@@ -14,8 +14,9 @@ public record ClusterSignatures(List<Node> nodes, Map<String, String> unreachabl
         implements Result {
     /**
      * @param date when it was applied, in the local time of the answering node
+     * @param time the same moment in ISO 8601
      */
-    public record Node(String node, String signature, String date, boolean locked) {}
+    public record Node(String node, String signature, String date, boolean locked, String time) {}
 
     @Override
     public void print(Printer out) {

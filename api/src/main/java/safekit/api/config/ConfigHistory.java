@@ -1,6 +1,7 @@
 package safekit.api.config;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import safekit.api.Printer;
 import safekit.api.Result;
 
@@ -11,8 +12,9 @@ public record ConfigHistory(List<Entry> configurations) implements Result {
      *
      * @param date identifies it for {@code confdiff} and {@code confrestore}
      * @param author ends with {@code (not applied)} for edits that were saved before a restore
+     * @param time the date in ISO 8601; absent if the file was given a name that is no date
      */
-    public record Entry(String date, String author) {}
+    public record Entry(String date, String author, @Nullable String time) {}
 
     @Override
     public void print(Printer out) {

@@ -10,8 +10,15 @@ import safekit.api.Result;
  *
  * @param more whether older states exist
  * @param missing the nodes whose states could not be read
+ * @param time when the answering node made the report, in ISO 8601; absent from older versions
+ * @param clocks of the other nodes that have reported their time; absent from older versions
  */
-public record Timeline(List<Change> changes, boolean more, List<MissingNode> missing)
+public record Timeline(
+        List<Change> changes,
+        boolean more,
+        List<MissingNode> missing,
+        @Nullable String time,
+        @Nullable List<Clock> clocks)
         implements Result {
     /**
      * @param logId the line of that node's log that reports the state; absent if the process died
@@ -21,6 +28,12 @@ public record Timeline(List<Change> changes, boolean more, List<MissingNode> mis
             String time, String node, String state, @Nullable Long logId, @Nullable Long cause) {}
 
     public record MissingNode(String node, String reason) {}
+
+    /**
+     * @param offsetMillis how far the node's clock is ahead of the answering node's
+     * @param errorMillis how far the true offset can differ: half the duration of the request
+     */
+    public record Clock(String node, long offsetMillis, long errorMillis) {}
 
     @Override
     public void print(Printer out) {

@@ -1,5 +1,6 @@
 package safekit.api.monitoring;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -12,7 +13,9 @@ import safekit.core.config.module.service.Mode;
 import safekit.core.status.Condition;
 import safekit.core.status.Matter;
 import safekit.core.status.Member;
+import safekit.core.status.ReportedProblem;
 import safekit.core.status.StatusReport;
+import safekit.core.status.Suspension;
 
 /**
  * The result of {@code status}. docs/status.md describes its members.
@@ -51,14 +54,41 @@ public record ClusterStatus(
      * A module on one node. A node of an older version reports empty strings.
      *
      * @param percent the progress of a resync to this node, or -1
+     * @param rule as in {@link Condition}, like {@code end} and {@code why}
      */
-    public record Instance(String node, String state, String substate, String copy, int percent) {}
+    public record Instance(
+            String node,
+            String state,
+            String substate,
+            String copy,
+            int percent,
+            String rule,
+            String end,
+            String why) {}
 
     /** A problem or a notice, as in {@link Matter}. */
     public record Finding(
-            String level, String module, String what, String cause, List<Matter.Step> steps) {}
+            String level,
+            String module,
+            String what,
+            String cause,
+            List<Remedy> steps,
+            @Nullable Suspended suspension) {}
 
-    public static ClusterStatus of(StatusReport report) {
+    /**
+     * What an administrator has turned off, as in {@link Suspension}. Times are in ISO 8601.
+     *
+     * @param node empty for maintenance mode, which applies to all nodes
+     */
+    public record Suspended(
+            String kind,
+            String node,
+            String author,
+            String since,
+            @Nullable String until,
+            String reason) {}
+
+    public static ClusterStatus of(StatusReport report, Remedy.Parser commands) {
         return new ClusterStatus(
                 word(report.level()),
                 report.exitCode(),
@@ -67,7 +97,9 @@ public record ClusterStatus(
                         .map(each -> new Node(each.node(), !each.isSilent(), each.silence()))
                         .toList(),
                 report.modules().stream().map(line -> module(line, report.members())).toList(),
-                report.matters().stream().map(ClusterStatus::finding).toList());
+                report.matters().stream()
+                        .map(each -> finding(each, report.members(), commands))
+                        .toList());
     }
 
     private static Module module(StatusReport.Line line, List<Member> members) {
@@ -91,7 +123,7 @@ public record ClusterStatus(
 
     private static Instance instance(String node, @Nullable Condition condition) {
         if (condition == null) {
-            return new Instance(node, "", "", "", -1);
+            return new Instance(node, "", "", "", -1, "", "", "");
         }
         DisplayState state = condition.state();
         return new Instance(
@@ -99,16 +131,45 @@ public record ClusterStatus(
                 state.state().name(),
                 state.substate().name(),
                 word(condition.copy()),
-                condition.percent());
+                condition.percent(),
+                condition.rule(),
+                word(condition.end()),
+                condition.why());
     }
 
-    private static Finding finding(Matter matter) {
+    private static Finding finding(Matter matter, List<Member> members, Remedy.Parser commands) {
         return new Finding(
                 word(matter.level()),
                 matter.module(),
                 matter.what(),
                 matter.cause(),
-                matter.steps());
+                Remedy.of(matter.steps(), commands),
+                suspension(matter, members));
+    }
+
+    private static @Nullable Suspended suspension(Matter matter, List<Member> members) {
+        for (Member member : members) {
+            for (ReportedProblem problem : member.problems()) {
+                Suspension off = problem.suspension();
+                if (off != null && isSame(matter, problem.reportedBy(member.node()))) {
+                    return new Suspended(
+                            off.kind(),
+                            off.kind().equals(Suspension.MAINTENANCE) ? "" : member.node(),
+                            off.author(),
+                            Instant.ofEpochSecond(off.since()).toString(),
+                            off.until() == 0 ? null : Instant.ofEpochSecond(off.until()).toString(),
+                            off.reason());
+                }
+            }
+        }
+        return null;
+    }
+
+    /** The steps can differ, because the report merges the same problem of several nodes. */
+    private static boolean isSame(Matter shown, Matter reported) {
+        return shown.module().equals(reported.module())
+                && shown.what().equals(reported.what())
+                && shown.cause().equals(reported.cause());
     }
 
     @Override
@@ -129,7 +190,12 @@ public record ClusterStatus(
         for (Finding each : matters) {
             Matter.Level severity = constant(Matter.Level.class, each.level());
             problems.add(
-                    new Matter(severity, each.module(), each.what(), each.cause(), each.steps()));
+                    new Matter(
+                            severity,
+                            each.module(),
+                            each.what(),
+                            each.cause(),
+                            each.steps().stream().map(Remedy::step).toList()));
         }
         new StatusReport(node, List.of(), lines, problems)
                 .text((severity, text) -> out.paint(highlight(severity), text))

@@ -4,7 +4,7 @@ import java.util.List;
 import safekit.api.Printer;
 import safekit.api.Result;
 
-/** The result of {@code why} and {@code whatif}: sentences about a module, for people. */
+/** The result of {@code whatif}: sentences about a module, for people. */
 public record Explanation(String module, List<String> lines) implements Result {
     @Override
     public void print(Printer out) {

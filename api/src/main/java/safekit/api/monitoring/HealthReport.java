@@ -9,7 +9,6 @@ import safekit.api.Result;
 import safekit.core.health.CheckResult;
 import safekit.core.health.ModuleHealth;
 import safekit.core.health.NodeFacts;
-import safekit.core.status.Matter;
 
 /**
  * The result of {@code healthcheck}. docs/manual/healthcheck.md describes its members.
@@ -32,12 +31,12 @@ public record HealthReport(
             String node,
             String what,
             String remedy,
-            List<Matter.Step> steps) {}
+            List<Remedy> steps) {}
 
     /** A module that was checked, and the nodes that were compared. */
     public record Module(String module, List<String> nodes) {}
 
-    public static HealthReport of(String self, List<ModuleHealth> checked) {
+    public static HealthReport of(String self, List<ModuleHealth> checked, Remedy.Parser commands) {
         var results = new ArrayList<Finding>();
         var modules = new ArrayList<Module>();
         CheckResult.Level worst = CheckResult.Level.OK;
@@ -56,7 +55,7 @@ public record HealthReport(
                                 each.node(),
                                 each.what(),
                                 each.remedy(),
-                                each.steps()));
+                                Remedy.of(each.steps(), commands)));
             }
         }
         return new HealthReport(
@@ -99,7 +98,7 @@ public record HealthReport(
         if (!finding.remedy().isEmpty()) {
             out.line("  " + printable(finding.remedy()));
         }
-        for (Matter.Step step : finding.steps()) {
+        for (Remedy step : finding.steps()) {
             if (!step.when().isEmpty()) {
                 out.line("  " + printable(step.when()) + ":");
             }

@@ -8,6 +8,7 @@ import safekit.core.status.Matter;
 import safekit.core.status.Matter.Level;
 import safekit.core.status.Matter.Step;
 import safekit.core.status.ReportedProblem;
+import safekit.core.status.Suspension;
 
 /**
  * What {@code safekit status} reports about maintenance, drained nodes and switches.
@@ -29,16 +30,25 @@ public record Reports(LongFunction<String> dates) {
                                 window.reason().isEmpty() ? "" : " (" + window.reason() + ")",
                                 SUSPENDED);
         return problem(
-                Level.ATTENTION,
-                module,
-                (overdue ? "still in maintenance, which was to end at " : "in maintenance until ")
-                        + end,
-                overdue
-                        ? cause
-                                + " They resume as soon as the application runs and all checkers"
-                                + " and monitored processes are up."
-                        : cause,
-                end(module));
+                        Level.ATTENTION,
+                        module,
+                        (overdue
+                                        ? "still in maintenance, which was to end at "
+                                        : "in maintenance until ")
+                                + end,
+                        overdue
+                                ? cause
+                                        + " They resume as soon as the application runs and all checkers"
+                                        + " and monitored processes are up."
+                                : cause,
+                        end(module))
+                .about(
+                        new Suspension(
+                                Suspension.MAINTENANCE,
+                                window.since(),
+                                window.until(),
+                                window.author(),
+                                window.reason()));
     }
 
     /** What keeps supervision from resuming on this node. */
@@ -57,19 +67,22 @@ public record Reports(LongFunction<String> dates) {
         String started =
                 "Started by %s at %s. %s on that node"
                         .formatted(author, dates.apply(since), SUSPENDED);
+        var run = new Suspension(Suspension.COMMAND, since, 0, author, "");
         if (!ended) {
             return problem(
-                    Level.ATTENTION,
-                    module,
-                    "a maintenance command is running on " + NODE,
-                    started + " until the command ends.");
+                            Level.ATTENTION,
+                            module,
+                            "a maintenance command is running on " + NODE,
+                            started + " until the command ends.")
+                    .about(run);
         }
         return problem(
-                Level.ATTENTION,
-                module,
-                "a maintenance command has ended on " + NODE,
-                started + " until all checkers and monitored processes are up.",
-                end(module));
+                        Level.ATTENTION,
+                        module,
+                        "a maintenance command has ended on " + NODE,
+                        started + " until all checkers and monitored processes are up.",
+                        end(module))
+                .about(run);
     }
 
     /**
@@ -81,16 +94,18 @@ public record Reports(LongFunction<String> dates) {
     public ReportedProblem drained(String author, long since, List<String> serving) {
         String cause = "Drained by %s at %s.".formatted(author, dates.apply(since));
         var resume = new Step("When the work on it is done", "", "safekit node resume");
+        var drain = new Suspension(Suspension.DRAIN, since, 0, author, "");
         if (serving.isEmpty()) {
-            return problem(Level.ATTENTION, "", NODE + " is drained", cause, resume);
+            return problem(Level.ATTENTION, "", NODE + " is drained", cause, resume).about(drain);
         }
         return problem(
-                Level.ATTENTION,
-                "",
-                "%s is drained, but runs %s".formatted(NODE, String.join(", ", serving)),
-                cause,
-                new Step("Before you work on it", "", "safekit node drain"),
-                resume);
+                        Level.ATTENTION,
+                        "",
+                        "%s is drained, but runs %s".formatted(NODE, String.join(", ", serving)),
+                        cause,
+                        new Step("Before you work on it", "", "safekit node drain"),
+                        resume)
+                .about(drain);
     }
 
     /**
@@ -101,12 +116,18 @@ public record Reports(LongFunction<String> dates) {
      */
     public ReportedProblem switchedOff(String module, String name, String author, long since) {
         return problem(
-                Level.WELL,
-                module,
-                "%s is off on %s".formatted(name, NODE),
-                "Switched off%s at %s."
-                        .formatted(author.isEmpty() ? "" : " by " + author, dates.apply(since)),
-                new Step("To switch it on", "", "safekit %s on -m %s".formatted(name, module)));
+                        Level.WELL,
+                        module,
+                        "%s is off on %s".formatted(name, NODE),
+                        "Switched off%s at %s."
+                                .formatted(
+                                        author.isEmpty() ? "" : " by " + author,
+                                        dates.apply(since)),
+                        new Step(
+                                "To switch it on",
+                                "",
+                                "safekit %s on -m %s".formatted(name, module)))
+                .about(new Suspension(name, since, 0, author, ""));
     }
 
     /**

@@ -35,6 +35,8 @@ public enum Metric {
 
     DATA_UP_TO_DATE(GAUGE, "Whether this node has the newest data.", "module"),
     REPLICATION_DEGRADED(GAUGE, "Whether replication has failed on this primary.", "module"),
+    REPLICATION_BYTES_PER_SECOND(
+            GAUGE, "Throughput of replicated changes, over 3 seconds.", "module"),
     REPLICATION_LATENCY_MEDIAN_SECONDS(
             GAUGE, "Median time that changes waited for the secondary, over 3 seconds.", "module"),
     REPLICATION_LATENCY_P99_SECONDS(
@@ -43,11 +45,16 @@ public enum Metric {
             "module"),
     REPLICATION_PENDING_BYTES(
             GAUGE, "Bytes written without a secondary and not yet resynced.", "module"),
+    RESYNC_BYTES_PER_SECOND(GAUGE, "Throughput of the running resync, over 3 seconds.", "module"),
     RESYNC_PROGRESS_RATIO(GAUGE, "Progress of the running resync, from 0 to 1.", "module"),
     RESYNC_REMAINING_BYTES(GAUGE, "Bytes that the resync has yet to compare or send.", "module"),
     RESYNC_REMAINING_SECONDS(GAUGE, "Estimated time until the resync is complete.", "module"),
 
     HEARTBEAT_UP(GAUGE, "Whether heartbeats arrive on this network.", "module", "heartbeat"),
+    VIRTUAL_IP_ASSIGNED(
+            GAUGE, "Whether an interface of this node has the address.", "module", "address"),
+    FARM_SHARE_RATIO(
+            GAUGE, "This node's share of a load-balancing group, from 0 to 1.", "module", "group"),
     CHECKER_UP(GAUGE, "Whether the last check of a checker succeeded.", "module", "checker"),
     PROCESS_UP(GAUGE, "Whether a monitored process or service is running.", "module", "process"),
 

@@ -31,6 +31,8 @@ public record ModuleMetrics(
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
     private static final Pattern PAIR = Pattern.compile("([0-9]{1,18})/([0-9]{1,18})");
+    private static final Pattern SHARE = Pattern.compile("farm\\.(.+)_0=([0-9]{1,3})%");
+    private static final double PER_KILOBYTE = 1.0 / 1024;
     private static final double MILLIS = 1e3;
     private static final double MICROS = 1e6;
 
@@ -54,6 +56,7 @@ public record ModuleMetrics(
         if (condition.state().state().serves()) {
             replication(samples);
             resync(samples, condition.percent());
+            resources.forEach((name, value) -> share(samples, name, value));
         }
     }
 
@@ -109,7 +112,19 @@ public record ModuleMetrics(
         }
     }
 
+    private void share(Samples samples, String resource, String value) {
+        Matcher share = SHARE.matcher(resource + "=" + value);
+        if (mode == Mode.FARM && share.matches()) {
+            samples.add(
+                    Metric.FARM_SHARE_RATIO,
+                    Integer.parseInt(share.group(2)) / 100.0,
+                    module,
+                    share.group(1));
+        }
+    }
+
     private void replication(Samples samples) {
+        addNumber(samples, Metric.REPLICATION_BYTES_PER_SECOND, "rfs.rep_bandwidth", PER_KILOBYTE);
         addNumber(samples, Metric.REPLICATION_PENDING_BYTES, UNREPLICATED, 1);
         Matcher latency = PAIR.matcher(value("rfs.rep_latency"));
         // 0/0 means that nothing was written.
@@ -126,6 +141,7 @@ public record ModuleMetrics(
             return;
         }
         samples.add(Metric.RESYNC_PROGRESS_RATIO, percent / 100.0, module);
+        addNumber(samples, Metric.RESYNC_BYTES_PER_SECOND, "rfs.rei_bandwidth", PER_KILOBYTE);
         addNumber(samples, Metric.RESYNC_REMAINING_SECONDS, "rfs.rei_eta", 1);
         Matcher bytes = PAIR.matcher(value("rfs.rei_bytes"));
         if (bytes.matches()) {

@@ -1,5 +1,8 @@
 package safekit.core.script;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import safekit.core.base.LocalTimestamp;
 import safekit.core.message.LogLine;
 import safekit.core.message.Message;
@@ -9,7 +12,15 @@ import safekit.core.message.Message;
  * it.
  */
 public final class Userlog {
+    private static final Pattern FILE = Pattern.compile("(?s).* > (userlog_[^/\\x00]+\\.ulog)");
+
     private Userlog() {}
+
+    /** The file that a line of {@link #started} names; null for any other line. */
+    public static @Nullable String fileOf(LogLine line) {
+        Matcher name = FILE.matcher(line.text());
+        return line.key() == Message.SCRIPT_LOGGED.key() && name.matches() ? name.group(1) : null;
+    }
 
     /** The name of the file in SAFEUSERVAR: {@code userlog_2024-02-12T091410_start_prim.ulog}. */
     public static String fileName(ScriptCall call, LocalTimestamp start) {

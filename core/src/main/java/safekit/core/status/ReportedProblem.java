@@ -13,13 +13,22 @@ import org.jspecify.annotations.Nullable;
  * and a step without a node is to be run on the reporting node. When several nodes report the same
  * description and cause, status shows them once.
  */
-public record ReportedProblem(Matter matter, Impact impact) {
+public record ReportedProblem(Matter matter, Impact impact, @Nullable Suspension suspension) {
     /** The placeholder for the name of the node that reports the problem. */
     public static final String NODE = "{node}";
 
     private static final int FIXED_FIELDS = 5;
     private static final int STEP_FIELDS = 3;
     private static final int SUMMARY_LENGTH = 200;
+
+    public ReportedProblem(Matter matter, Impact impact) {
+        this(matter, impact, null);
+    }
+
+    /** This problem as the report of something that an administrator has turned off. */
+    public ReportedProblem about(Suspension turnedOff) {
+        return new ReportedProblem(matter, impact, turnedOff);
+    }
 
     /** What the problem means for the module, and changes in its line of the status table. */
     public enum Impact {
@@ -83,6 +92,10 @@ public record ReportedProblem(Matter matter, Impact impact) {
         for (Matter.Step step : matter.steps()) {
             fields.addAll(List.of(step.when(), step.node(), step.command()));
         }
+        if (suspension != null) {
+            // Earlier versions ignore a last field that does not complete a step.
+            fields.add(suspension.print());
+        }
         return fields.stream()
                 .map(field -> field.replaceAll("\\p{Cc}", " "))
                 .collect(Collectors.joining("\t"));
@@ -101,10 +114,12 @@ public record ReportedProblem(Matter matter, Impact impact) {
         for (int i = FIXED_FIELDS; i + STEP_FIELDS <= fields.length; i += STEP_FIELDS) {
             steps.add(new Matter.Step(fields[i], fields[i + 1], fields[i + 2]));
         }
+        int rest = FIXED_FIELDS + steps.size() * STEP_FIELDS;
         Matter.Level level = constant(fields[0], Matter.Level.ATTENTION);
         return new ReportedProblem(
                 new Matter(level, fields[2], fields[3], fields[4], steps),
-                constant(fields[1], Impact.NONE));
+                constant(fields[1], Impact.NONE),
+                rest < fields.length ? Suspension.parse(fields[rest]) : null);
     }
 
     /** Reads the problems among these lines. */

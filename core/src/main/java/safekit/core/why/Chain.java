@@ -28,6 +28,16 @@ public final class Chain {
         }
     }
 
+    /** What a line of the log means. */
+    public record Sentence(Line line, String text) {
+        private String print() {
+            return "  " + line.date().withMicroseconds() + "  " + text;
+        }
+    }
+
+    /** A state, what led to it, and the states of the other node meanwhile. */
+    public record Account(String state, List<Sentence> causes, List<Sentence> peer) {}
+
     /**
      * The sentences that led to a state, the oldest first, and how the state of the other node
      * changed meanwhile.
@@ -38,16 +48,26 @@ public final class Chain {
      */
     public static List<String> tell(
             String module, long state, List<Line> chain, List<Line> remote) {
-        List<Line> until = until(state, chain);
+        Account account = account(state, chain, remote);
         var told = new ArrayList<String>();
-        told.add("Why %s is %s on this node:".formatted(module, stateIn(until)));
-        tell(until, told);
-        if (until.size() == 1) {
+        told.add("Why %s is %s on this node:".formatted(module, account.state()));
+        account.causes().forEach(each -> told.add(each.print()));
+        if (until(state, chain).size() == 1) {
             told.add("  The log does not tell what this follows from.");
         }
         told.add("");
-        others(module, until, remote, told);
+        if (!account.peer().isEmpty()) {
+            told.add("The other node, as this one saw it:");
+            account.peer().forEach(each -> told.add(each.print()));
+        }
+        told.add("What another node did and why: run safekit why -m " + module + " there.");
         return List.copyOf(told);
+    }
+
+    /** What {@link #tell} prints, as data. */
+    public static Account account(long state, List<Line> chain, List<Line> remote) {
+        List<Line> until = until(state, chain);
+        return new Account(stateIn(until), sentences(until), sentences(others(until, remote)));
     }
 
     /**
@@ -73,20 +93,21 @@ public final class Chain {
                 .orElseThrow();
     }
 
-    private static void tell(List<Line> lines, List<String> told) {
+    private static List<Sentence> sentences(List<Line> lines) {
+        var sentences = new ArrayList<Sentence>();
         String before = "";
         for (Line each : lines) {
             String sentence = Sentences.of(each.line());
             if (!sentence.isEmpty() && !sentence.equals(before)) {
-                told.add("  " + each.date().withMicroseconds() + "  " + sentence);
+                sentences.add(new Sentence(each, sentence));
                 before = sentence;
             }
         }
+        return sentences;
     }
 
-    /** Tells the state of the other node when the chain began, and its changes until the end. */
-    private static void others(
-            String module, List<Line> chain, List<Line> remote, List<String> told) {
+    /** The state of the other node when the chain began, and its changes until the end. */
+    private static List<Line> others(List<Line> chain, List<Line> remote) {
         long begin = chain.getFirst().id();
         long end = chain.getLast().id();
         var seen = new ArrayList<Line>();
@@ -98,10 +119,6 @@ public final class Chain {
                 seen.add(each);
             }
         }
-        if (!seen.isEmpty()) {
-            told.add("The other node, as this one saw it:");
-            tell(seen, told);
-        }
-        told.add("What another node did and why: run safekit why -m " + module + " there.");
+        return seen;
     }
 }

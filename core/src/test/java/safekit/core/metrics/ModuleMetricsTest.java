@@ -62,6 +62,18 @@ class ModuleMetricsTest {
     }
 
     @Test
+    void throughput_is_in_bytes_and_a_share_is_a_ratio() {
+        resources.putAll(
+                Map.of("rfs.rep_bandwidth", "2", "rfs.rei_bandwidth", "3", "farm.Web_0", "50%"));
+        assertThat(mirror("state=ALONE Ready;copy=GOOD;percent=40"))
+                .contains(
+                        entry("replication_bytes_per_second", 2048.0),
+                        entry("resync_bytes_per_second", 3072.0));
+        assertThat(samples(Mode.FARM, Condition.parse("state=UP Ready")))
+                .contains(entry("farm_share_ratio Web", 0.5));
+    }
+
+    @Test
     void unknown_values_and_a_finished_resync_are_left_out() {
         resources.put("rfs.rep_latency", "0/0");
         resources.put("rfs.unreplicated_bytes", "-");

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static safekit.lab.acceptance.WebClient.API;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -24,6 +27,7 @@ import safekit.lab.host.Await;
 import safekit.lab.host.Outcome;
 import safekit.lab.product.Node;
 import safekit.lab.product.Servers;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The REST API of a cluster that the manual's walk-through has built from two fresh hosts. After
@@ -162,6 +166,99 @@ class RestApiTest {
 
     @Test
     @Order(6)
+    void a_monitor_reads_the_layout_and_the_history_of_another_node() {
+        WebClient monitor = anonymous.loggedIn("aMonitor", PASSWORD);
+        String remote = API + "/nodes/node2/modules/notes";
+        JsonNode layout = read(monitor, API + "/layout");
+        assertThat(layout.at("/web/port").asInt()).isEqualTo(9453);
+        assertThat(layout.at("/modules/0/nodes")).hasSize(2);
+        read(
+                monitor,
+                remote + "/resources/" + layout.at("/modules/0/heartbeats/0/resource").asString());
+        assertThat(sample(monitor, "", "safekit_virtual_ip_assigned")).isEqualTo(1);
+        assertThat(sample(monitor, "/nodes/node2", "safekit_virtual_ip_assigned")).isZero();
+
+        JsonNode timeline = read(monitor, remote + "/timeline");
+        assertThat(Math.abs(timeline.at("/clocks/0/offsetMillis").asLong()))
+                .isLessThanOrEqualTo(timeline.at("/clocks/0/errorMillis").asLong() + 1);
+        JsonNode change =
+                timeline.get("changes")
+                        .valueStream()
+                        .filter(each -> each.get("node").asString().equals("node2"))
+                        .filter(each -> each.get("state").asString().equals("PRIM Ready"))
+                        .findFirst()
+                        .orElseThrow();
+        JsonNode why = read(monitor, remote + "/why?id=" + change.get("logId"));
+        assertThat(why.get("state").asString()).isEqualTo("PRIM Ready");
+        assertThat(why.get("causes")).isNotEmpty();
+        String range = "/log?from=%1$s&until=%1$s".formatted(change.get("time").asString());
+        assertThat(read(monitor, remote + range).at("/lines/0/id")).isEqualTo(change.get("logId"));
+
+        JsonNode script = read(monitor, remote + "/log?level=S&contains=start_prim").at("/lines/0");
+        assertThat(
+                        read(monitor, remote + "/log/" + script.get("id") + "/output")
+                                .get("text")
+                                .asString())
+                .contains("start_prim");
+        assertThat(read(monitor, API + "/nodes/node2/actions").get("jobs")).isNotEmpty();
+    }
+
+    @Test
+    @Order(7)
+    void a_switch_on_another_node_is_guarded_and_reported_with_its_remedy() {
+        String outdated = "{\"expect\":\"node1=PRIM Ready,node2=STOP\"}";
+        for (String action :
+                List.of(
+                        "actions/start-all",
+                        "actions/stop-all",
+                        "actions/swap",
+                        "maintenance/on")) {
+            admin.post(MODULE + "/" + action, outdated).hasStatus(412);
+        }
+        String checker = API + "/nodes/node2/modules/notes/settings/checker";
+        put(checker, "{\"value\":\"off\",\"expect\":\"PRIM\"}").hasStatus(412);
+        put(checker, "{\"value\":\"off\",\"expect\":\"node1=PRIM,node2=SECOND\"}").hasStatus(200);
+
+        Await.until("status reports the switch", TIMEOUT, () -> switchedOff() != null);
+        JsonNode matter = Objects.requireNonNull(switchedOff());
+        assertThat(matter.at("/suspension/node").asString()).isEqualTo("node2");
+        assertThat(matter.at("/suspension/author").asString()).startsWith("admin");
+        assertThat(matter.at("/steps/0/action").toString())
+                .isEqualTo(
+                        "{\"operation\":\"checker\",\"module\":\"notes\",\"arguments\":{\"value\":\"on\"}}");
+        put(checker, "{\"value\":\"on\"}").hasStatus(200);
+    }
+
+    private Response put(String path, String body) {
+        return admin.send("PUT", path, WebClient.JSON, body.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static JsonNode read(WebClient client, String path) {
+        return client.get(path).hasStatus(200).json();
+    }
+
+    private static double sample(WebClient client, String prefix, String metric) {
+        return read(client, API + prefix + "/metrics")
+                .get("metrics")
+                .valueStream()
+                .filter(each -> each.get("name").asString().equals(metric))
+                .findFirst()
+                .orElseThrow()
+                .at("/samples/0/value")
+                .asDouble();
+    }
+
+    private @Nullable JsonNode switchedOff() {
+        return read(admin, API + "/status")
+                .get("matters")
+                .valueStream()
+                .filter(each -> each.at("/suspension/kind").asString("").equals("checker"))
+                .findFirst()
+                .orElse(null);
+    }
+
+    @Test
+    @Order(8)
     void the_command_log_names_user_and_origin_and_no_file_has_a_secret() {
         anonymous
                 .with("Authorization", "Bearer " + apiKey)
@@ -184,7 +281,7 @@ class RestApiTest {
     }
 
     @Test
-    @Order(7)
+    @Order(9)
     void the_command_line_reaches_a_url_with_an_api_key() {
         // With another SAFEVAR, the command belongs to no cluster and has no daemon to ask.
         Outcome state =
@@ -195,7 +292,7 @@ class RestApiTest {
     }
 
     @Test
-    @Order(8)
+    @Order(10)
     void a_dead_node_is_reported_within_three_seconds() {
         node2.host().powerOff();
         long start = System.nanoTime();
@@ -207,7 +304,7 @@ class RestApiTest {
     }
 
     @Test
-    @Order(9)
+    @Order(11)
     void the_health_probe_answers_while_the_web_service_is_stopped() {
         node1.safekit("webserver", "stop").orThrow();
         assertThat(anonymous.isServed()).isFalse();

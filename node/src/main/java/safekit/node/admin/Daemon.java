@@ -219,7 +219,7 @@ final class Daemon implements AutoCloseable {
         var query = new NodeQuery(home, cluster, here);
         var local = new LocalModules(modules, conditions, supervisor.questions());
         var shared = new HandlerParts(services, records, members, states, local, bootStarts, query);
-        shared.registerMonitoring(handlers, problems);
+        shared.registerMonitoring(handlers, problems, web);
         shared.registerControl(handlers, maintenance, problems);
         shared.registerData(handlers, problems);
         shared.registerMetrics(handlers, events.bus(), health, maintenance.drain());

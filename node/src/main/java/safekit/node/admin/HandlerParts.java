@@ -19,6 +19,7 @@ import safekit.node.admin.handler.control.WaitHandlers;
 import safekit.node.admin.handler.data.AddressHandlers;
 import safekit.node.admin.handler.data.FarmHandlers;
 import safekit.node.admin.handler.data.QuarantineHandlers;
+import safekit.node.admin.handler.monitoring.LayoutHandlers;
 import safekit.node.admin.handler.monitoring.LogHandlers;
 import safekit.node.admin.handler.monitoring.MetricsHandlers;
 import safekit.node.admin.handler.monitoring.ProcessHandlers;
@@ -64,12 +65,14 @@ record HandlerParts(
         BootStarts bootStarts,
         NodeQuery query) {
 
-    void registerMonitoring(Handlers handlers, ProblemBoard problems) {
+    void registerMonitoring(Handlers handlers, ProblemBoard problems, WebParts web) {
         Home home = services.home();
         Modules modules = services.modules();
         Supervisor supervisor = services.supervisor();
         problems.addSource("the command log", records::problems);
         status().register(handlers);
+        new LayoutHandlers(modules, services.cluster(), services.nodes(), web::settings)
+                .register(handlers);
         new StateHandlers(
                         modules,
                         supervisor,
@@ -112,7 +115,8 @@ record HandlerParts(
         new StopHandlers(modules, supervisor, bootStarts, stops, transitions).register(handlers);
         new WaitHandlers(modules, supervisor, bootStarts, states, new Endings(records), resyncs)
                 .register(handlers);
-        handlers.setPrecondition(new ExpectedState(modules, states));
+        handlers.setPrecondition(
+                new ExpectedState(modules, states, services.cluster(), members::others));
         new LoopHandlers(modules, supervisor).register(handlers);
         var switches = new SwitchHandlers(services.home(), modules, supervisor, records);
         switches.register(handlers);

@@ -2,6 +2,7 @@ package safekit.node.admin;
 
 import org.jspecify.annotations.Nullable;
 import safekit.api.Caller;
+import safekit.api.web.WebSettings;
 import safekit.node.admin.configure.Services;
 import safekit.node.admin.event.EventBus;
 import safekit.node.admin.link.NodeQuery;
@@ -71,6 +72,10 @@ final class WebParts implements AutoCloseable {
         certificates.start(board);
         gateway.open();
         service.start(board);
+    }
+
+    WebSettings settings() {
+        return settings.current();
     }
 
     WebRoute route() {

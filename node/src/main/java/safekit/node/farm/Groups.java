@@ -72,7 +72,7 @@ final class Groups {
             String name = groups.get(group).name();
             int buckets = owners.get(group).count(setup.self());
             long percent = Math.round(100.0 * buckets / Buckets.COUNT);
-            listener.resource("farm." + name + "_0", percent + "%");
+            listener.resource(groups.get(group).shareResource(), percent + "%");
             if (member) {
                 String nodes = String.join(" ", setup.names(told));
                 listener.log(Message.FARM_MEMBERSHIP.line(nodes, name));

@@ -56,6 +56,8 @@ public final class ModuleLog implements AutoCloseable {
      *     than the newest
      * @param text only lines that contain it, ignoring the case of ASCII letters
      * @param key only lines of this message
+     * @param fromMicros only lines of this date or later
+     * @param untilMicros only lines of this date or earlier
      */
     public record Selection(
             @Nullable Long before,
@@ -63,7 +65,21 @@ public final class ModuleLog implements AutoCloseable {
             int limit,
             Set<Level> levels,
             String text,
-            @Nullable Integer key) {}
+            @Nullable Integer key,
+            long fromMicros,
+            long untilMicros) {
+
+        /** Selects lines of any date. */
+        public Selection(
+                @Nullable Long before,
+                @Nullable Long after,
+                int limit,
+                Set<Level> levels,
+                String text,
+                @Nullable Integer key) {
+            this(before, after, limit, levels, text, key, Long.MIN_VALUE, Long.MAX_VALUE);
+        }
+    }
 
     /** Opens the log for writing. When the file cannot be written, lines are lost. */
     public ModuleLog(Path file) {
@@ -129,6 +145,11 @@ public final class ModuleLog implements AutoCloseable {
         return query(file, text, id);
     }
 
+    /** The line with this id, if the log still has it. */
+    public static List<LogEntry> withId(Path file, long id) throws SQLException {
+        return query(file, "SELECT %s FROM log WHERE id = ?".formatted(COLUMNS), id);
+    }
+
     /** The selected lines, newest first. */
     public static List<LogEntry> select(Path file, Selection selection) throws SQLException {
         String levels = selection.levels().stream().map(Level::name).collect(Collectors.joining());
@@ -136,6 +157,7 @@ public final class ModuleLog implements AutoCloseable {
                 """
                 SELECT %s FROM log WHERE id < ?1 AND id > ?2 AND instr(?3, level) > 0
                 AND instr(lower(text), lower(?4)) > 0 AND (?5 < 0 OR key = ?5)
+                AND date BETWEEN ?7 AND ?8
                 ORDER BY id %s LIMIT ?6"""
                         .formatted(COLUMNS, selection.after() == null ? "DESC" : "ASC");
         List<LogEntry> entries =
@@ -147,7 +169,9 @@ public final class ModuleLog implements AutoCloseable {
                         levels,
                         selection.text(),
                         Objects.requireNonNullElse(selection.key(), -1),
-                        selection.limit());
+                        selection.limit(),
+                        selection.fromMicros(),
+                        selection.untilMicros());
         return selection.after() == null ? entries : entries.reversed();
     }
 
@@ -157,9 +181,18 @@ public final class ModuleLog implements AutoCloseable {
      * @param beforeMicros microseconds since 1970
      */
     public static Transition transition(Path file, long beforeMicros) throws SQLException {
+        return transition(file, "date", beforeMicros);
+    }
+
+    /** The transition to the state that the module had when this line had been written. */
+    public static Transition transitionAt(Path file, long id) throws SQLException {
+        return transition(file, "id", id + 1);
+    }
+
+    private static Transition transition(Path file, String column, long limit) throws SQLException {
         String before = "SELECT %s FROM log WHERE key = %d AND %s < ? ORDER BY id DESC LIMIT %d";
         int local = Message.LOCAL_STATE.key();
-        var states = query(file, before.formatted(COLUMNS, local, "date", 1), beforeMicros);
+        var states = query(file, before.formatted(COLUMNS, local, column, 1), limit);
         if (states.isEmpty()) {
             return Transition.NONE;
         }

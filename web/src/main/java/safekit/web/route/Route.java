@@ -42,7 +42,7 @@ public record Route(
 
     private static final Parameter<String> EXPECT =
             Common.EXPECTED_STATE.described(
-                    "fail with 412 unless the module is in this state, such as PRIM or PRIM Ready");
+                    "fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND");
 
     private static final Parameter<String> NODES =
             Common.NODES.withDefault("*").described("the nodes, separated by commas, or * for all");

@@ -69,6 +69,7 @@ public final class Routes {
             GET    /modules/{module}/log                  | history log
             GET    /modules/{module}/log/recent           | log
             GET    /modules/{module}/log/stream           | logview
+            GET    /modules/{module}/log/{id}/output      | history script
             POST   /modules/{module}/whatif               | whatif
             POST   /modules/{module}/rfssync/external-unchecked | rfssync -d
             GET    /actions                               | job list

@@ -50,8 +50,12 @@ class RoutesTest {
                 .allSatisfy(
                         route ->
                                 assertThat(route.fields())
-                                        .doesNotContainKeys(
-                                                "user", "identity", "pid", "file", "from"));
+                                        .doesNotContainKeys("user", "identity", "pid", "file"));
+        // For the log it is a time; for other operations it is a path on the node.
+        assertThat(Routes.all())
+                .filteredOn(route -> route.fields().containsKey("from"))
+                .extracting(route -> route.operation().name())
+                .containsExactly("history log");
     }
 
     @Test

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.ZoneId;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +19,7 @@ import safekit.api.monitoring.LogMessage;
 import safekit.core.message.Level;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.DateArgument;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.store.Dates;
 import safekit.node.store.LogEntry;
@@ -38,10 +40,18 @@ public final class HistoryHandlers {
     public void register(Handlers handlers) {
         handlers.add(EventOperations.LOG_HISTORY, this::log);
         handlers.add(EventOperations.RESOURCE_HISTORY, this::resource);
+        handlers.add(
+                EventOperations.SCRIPT_HISTORY,
+                call ->
+                        ScriptLogs.read(
+                                modules.required(call.module()), call.get(EventOperations.LINE)));
     }
 
     private LogPage log(Call call) throws IOException, CommandFailed {
         int limit = limit(call);
+        String from = call.find(EventOperations.FROM);
+        String until = call.find(EventOperations.UNTIL);
+        ZoneId zone = ZoneId.systemDefault();
         var selection =
                 new ModuleLog.Selection(
                         call.find(EventOperations.BEFORE),
@@ -49,7 +59,9 @@ public final class HistoryHandlers {
                         limit + 1,
                         levels(call.get(EventOperations.LEVELS)),
                         call.text(EventOperations.CONTAINS),
-                        null);
+                        null,
+                        from == null ? Long.MIN_VALUE : DateArgument.firstMicros(from, zone),
+                        until == null ? Long.MAX_VALUE : DateArgument.lastMicros(until, zone));
         List<LogEntry> entries =
                 read(modules.required(call.module()).log(), f -> ModuleLog.select(f, selection));
         boolean more = entries.size() > limit;

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -72,7 +73,7 @@ public final class TimelineHandlers {
         if (applied == null) {
             return own;
         }
-        var answers = new LinkedHashMap<String, Future<Timeline>>();
+        var answers = new LinkedHashMap<String, Future<Reply>>();
         for (String node : nodes.of(modules.required(call.module()))) {
             if (!node.equals(applied.ownNode())) {
                 answers.put(node, ask(node, call, limit));
@@ -80,12 +81,15 @@ public final class TimelineHandlers {
         }
         var changes = new ArrayList<>(own.changes());
         var missing = new ArrayList<MissingNode>();
+        var clocks = new ArrayList<Timeline.Clock>();
         boolean more = own.more();
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         for (var answer : answers.entrySet()) {
             try {
                 long left = deadline - System.nanoTime();
-                Timeline other = answer.getValue().get(left, TimeUnit.NANOSECONDS);
+                Reply reply = answer.getValue().get(left, TimeUnit.NANOSECONDS);
+                Timeline other = reply.timeline();
+                reply.clock(answer.getKey()).ifPresent(clocks::add);
                 changes.addAll(other.changes());
                 more |= other.more();
             } catch (TimeoutException e) {
@@ -99,10 +103,22 @@ public final class TimelineHandlers {
                 throw new IOException("safeadmin is stopping", e);
             }
         }
-        return newest(changes, limit, more, missing);
+        return newest(changes, limit, more, missing, clocks);
     }
 
-    private Future<Timeline> ask(String node, Call call, int limit) {
+    /**
+     * The timeline of another node, and when it was requested and received by this node's clock.
+     */
+    record Reply(long askedMillis, Timeline timeline, long answeredMillis) {
+        Optional<Timeline.Clock> clock(String node) {
+            long half = Math.abs(answeredMillis - askedMillis) / 2;
+            return Optional.ofNullable(timeline.time())
+                    .map(time -> Instant.parse(time).toEpochMilli() - askedMillis - half)
+                    .map(offset -> new Timeline.Clock(node, offset, half + 1));
+        }
+    }
+
+    private Future<Reply> ask(String node, Call call, int limit) {
         Request request =
                 call.request(
                         EventOperations.NODE_TIMELINE
@@ -112,7 +128,12 @@ public final class TimelineHandlers {
                                 .with(Common.OUTPUT, "json"));
         var task =
                 new FutureTask<>(
-                        () -> Json.read(Timeline.class, query.ask(node, request, TIMEOUT)));
+                        () -> {
+                            long asked = System.currentTimeMillis();
+                            String json = query.ask(node, request, TIMEOUT);
+                            long answered = System.currentTimeMillis();
+                            return new Reply(asked, Json.read(Timeline.class, json), answered);
+                        });
         Thread.ofPlatform().daemon().name("timeline of " + node).start(task);
         return task;
     }
@@ -149,7 +170,7 @@ public final class TimelineHandlers {
             ResourceStore.Assignment stop = entry.assignment();
             changes.add(new Change(time(stop.dateMicros()), node, stop.value(), null, null));
         }
-        return newest(changes, limit, false, List.of());
+        return newest(changes, limit, false, List.of(), List.of());
     }
 
     private static String time(long micros) {
@@ -157,11 +178,17 @@ public final class TimelineHandlers {
     }
 
     private static Timeline newest(
-            List<Change> changes, int limit, boolean more, List<MissingNode> missing) {
+            List<Change> changes,
+            int limit,
+            boolean more,
+            List<MissingNode> missing,
+            List<Timeline.Clock> clocks) {
         Comparator<Change> byTime = Comparator.comparing(change -> Instant.parse(change.time()));
         return new Timeline(
                 changes.stream().sorted(byTime.reversed()).limit(limit).toList(),
                 more || changes.size() > limit,
-                missing);
+                missing,
+                Dates.now().toString(),
+                clocks);
     }
 }

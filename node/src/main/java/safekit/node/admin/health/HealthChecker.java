@@ -13,6 +13,7 @@ import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Problem;
 import safekit.api.catalog.MonitoringOperations;
+import safekit.api.catalog.SuggestedCommands;
 import safekit.api.monitoring.HealthFacts;
 import safekit.api.monitoring.HealthReport;
 import safekit.core.config.module.ModuleConfig;
@@ -83,7 +84,7 @@ public final class HealthChecker {
                                         .formatted(home.var()));
             }
         }
-        return HealthReport.of(self, results);
+        return HealthReport.of(self, results, SuggestedCommands::parse);
     }
 
     /**

@@ -8,6 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -86,10 +87,22 @@ public final class History {
         for (Path file : files(module)) {
             try (var zip = new ZipFile(file.toFile())) {
                 String author = Objects.requireNonNullElse(zip.getComment(), "-");
-                entries.add(new ConfigHistory.Entry(date(module, file), author));
+                String date = date(module, file);
+                entries.add(new ConfigHistory.Entry(date, author, instant(date)));
             }
         }
         return new ConfigHistory(entries);
+    }
+
+    private static @Nullable String instant(String date) {
+        try {
+            return LocalDateTime.parse(date, FILE_DATE)
+                    .atZone(ZoneId.systemDefault())
+                    .toInstant()
+                    .toString();
+        } catch (DateTimeParseException renamed) {
+            return null;
+        }
     }
 
     private Path file(ModuleHome module, String date) throws IOException, CommandFailed {

@@ -59,12 +59,18 @@ public final class KnownNodes {
      * unreachable and so may have it.
      */
     public List<String> of(ModuleHome module) throws IOException, CommandFailed {
+        return of(module, tables());
+    }
+
+    /** Like {@link #of(ModuleHome)}, with {@link #tables} that were read once for many modules. */
+    public List<String> of(ModuleHome module, List<MemberTable> tables)
+            throws IOException, CommandFailed {
         List<String> pair = KeptPair.read(module).nodes();
         if (!pair.isEmpty()) {
             return pair;
         }
         var all = new ArrayList<>(cluster.required().config().nodes());
-        for (MemberTable table : tables()) {
+        for (MemberTable table : tables) {
             if (table.modules().stream().noneMatch(each -> each.name().equals(module.name()))) {
                 all.remove(table.confinfo().node());
             }

@@ -14,6 +14,11 @@ public record Group(String name, List<Host> hosts, List<Rule> rules, Source sour
         rules = List.copyOf(rules);
     }
 
+    /** The resource with the percentage of this group's traffic that a node gets. */
+    public String shareResource() {
+        return "farm." + name + "_0";
+    }
+
     /** A node's weight compared with the other nodes; a node with 0 gets no traffic. */
     public record Host(String name, long power, Source source) {}
 

@@ -140,7 +140,11 @@ public record ClusterHandlers(
             MemberTable.Confinfo each = table.confinfo();
             rows.add(
                     new ClusterSignatures.Node(
-                            each.node(), each.signature(), date(each.date()), each.locked()));
+                            each.node(),
+                            each.signature(),
+                            date(each.date()),
+                            each.locked(),
+                            Instant.ofEpochSecond(each.date()).toString()));
         }
         return new ClusterSignatures(rows, nodes.silent());
     }
@@ -156,7 +160,8 @@ public record ClusterHandlers(
                                 each.mode().word(),
                                 each.id(),
                                 date(each.date()),
-                                each.signature()));
+                                each.signature(),
+                                Instant.ofEpochSecond(each.date()).toString()));
             }
         }
         return new ClusterModules(

@@ -59,6 +59,8 @@ public record SwitchHandlers(Home home, Modules modules, Supervisor supervisor, 
         UserSetting.of(module, UserSetting.BOOT).write(value.equals("on"), call.author());
         if (supervisor.runs(module.name())) {
             supervisor.questions().call(module.name(), UserSetting.BOOT, value).accepted(call);
+        } else {
+            records.setResource(module.name(), "usersetting.boot", value, call.author());
         }
     }
 

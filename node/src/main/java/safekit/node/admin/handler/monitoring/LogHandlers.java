@@ -1,19 +1,23 @@
 package safekit.node.admin.handler.monitoring;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.api.catalog.MonitoringOperations;
 import safekit.api.monitoring.CommandHistory;
-import safekit.api.monitoring.Explanation;
 import safekit.api.monitoring.LogExcerpt;
 import safekit.api.monitoring.LogMessage;
+import safekit.api.monitoring.StateExplanation;
 import safekit.core.message.CommandLogLine;
 import safekit.core.why.Chain;
 import safekit.node.admin.install.Modules;
@@ -101,10 +105,19 @@ public record LogHandlers(Modules modules, Supervisor supervisor, Records record
         return Dates.instant(micros).toString();
     }
 
-    private Explanation why(Call call) throws IOException, CommandFailed {
+    private StateExplanation why(Call call) throws IOException, CommandFailed {
         ModuleHome module = modules.required(call.module());
         String name = module.name();
         String at = call.find(MonitoringOperations.AT);
+        Long id = call.find(MonitoringOperations.LOG_ID);
+        if (id != null) {
+            if (at != null) {
+                throw new CommandFailed(
+                        Problem.Code.INVALID_ARGUMENT,
+                        "why takes a time or the id of a log line, not both");
+            }
+            return explain(name, transitionAt(module, id));
+        }
         // Dates are given without fractions, so the whole second is included.
         long before =
                 at == null
@@ -118,8 +131,53 @@ public record LogHandlers(Modules modules, Supervisor supervisor, Records record
                     "the log of the module %s tells no state%s"
                             .formatted(name, at == null ? "" : " until " + at));
         }
-        return new Explanation(
-                name, Chain.tell(name, found.state(), lines(found.chain()), lines(found.remote())));
+        return explain(name, found);
+    }
+
+    private static ModuleLog.Transition transitionAt(ModuleHome module, long id)
+            throws IOException, CommandFailed {
+        ModuleLog.Transition found = ModuleLog.Transition.NONE;
+        try {
+            if (Files.exists(module.log()) && !ModuleLog.withId(module.log(), id).isEmpty()) {
+                found = ModuleLog.transitionAt(module.log(), id);
+            }
+        } catch (SQLException e) {
+            throw new IOException(module.log() + " cannot be read: " + e.getMessage(), e);
+        }
+        if (found.state() == 0) {
+            throw new CommandFailed(
+                            Problem.Code.NOT_FOUND,
+                            "the log of the module %s has no state at the line %d"
+                                    .formatted(module.name(), id))
+                    .advise("%s lists the lines", "safekit history log -m " + module.name());
+        }
+        return found;
+    }
+
+    private static StateExplanation explain(String module, ModuleLog.Transition found) {
+        List<Chain.Line> chain = lines(found.chain());
+        List<Chain.Line> remote = lines(found.remote());
+        Chain.Account account = Chain.account(found.state(), chain, remote);
+        return new StateExplanation(
+                module,
+                Chain.tell(module, found.state(), chain, remote),
+                account.state(),
+                entries(account.causes(), found.chain()),
+                entries(account.peer(), found.remote()));
+    }
+
+    private static List<StateExplanation.Entry> entries(
+            List<Chain.Sentence> sentences, List<LogEntry> log) {
+        var times = new HashMap<Long, String>();
+        log.forEach(each -> times.put(each.id(), time(each.dateMicros())));
+        var entries = new ArrayList<StateExplanation.Entry>();
+        for (Chain.Sentence each : sentences) {
+            long id = each.line().id();
+            entries.add(
+                    new StateExplanation.Entry(
+                            id, Objects.requireNonNull(times.get(id)), each.text()));
+        }
+        return entries;
     }
 
     private static List<Chain.Line> lines(List<LogEntry> entries) {

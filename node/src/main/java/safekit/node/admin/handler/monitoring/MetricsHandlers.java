@@ -1,10 +1,17 @@
 package safekit.node.admin.handler.monitoring;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import safekit.api.CommandFailed;
 import safekit.api.catalog.MetricsOperations;
 import safekit.api.monitoring.NodeMetrics;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.address.AddressConfig;
 import safekit.core.metrics.Metric;
 import safekit.core.metrics.ModuleMetrics;
 import safekit.core.metrics.Samples;
@@ -44,7 +51,30 @@ public record MetricsHandlers(
         for (Member.ConfiguredModule module : own.modules()) {
             collect(module, reports.containsKey(module.module()), samples);
         }
+        virtualAddresses(own, samples);
         return new NodeMetrics(samples.families());
+    }
+
+    /** Host names are left out, because resolving them could block. */
+    private void virtualAddresses(Member own, Samples samples) throws IOException {
+        Set<InetAddress> assigned =
+                NetworkInterface.networkInterfaces()
+                        .flatMap(NetworkInterface::inetAddresses)
+                        .collect(Collectors.toSet());
+        for (Member.ConfiguredModule module : own.modules()) {
+            ModuleConfig config = status.modules().readable(module.module());
+            List<AddressConfig> addresses = config == null ? List.of() : config.virtualAddresses();
+            for (AddressConfig each : addresses) {
+                String host = each.address().host();
+                if (!each.address().isName()) {
+                    samples.addFlag(
+                            Metric.VIRTUAL_IP_ASSIGNED,
+                            assigned.contains(InetAddress.ofLiteral(host)),
+                            module.module(),
+                            host);
+                }
+            }
+        }
     }
 
     private void collect(Member.ConfiguredModule module, boolean hasReported, Samples samples)

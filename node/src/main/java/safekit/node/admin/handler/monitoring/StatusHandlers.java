@@ -10,6 +10,7 @@ import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Problem;
 import safekit.api.catalog.MonitoringOperations;
+import safekit.api.catalog.SuggestedCommands;
 import safekit.api.monitoring.ClusterStatus;
 import safekit.api.monitoring.NodeStatus;
 import safekit.core.compare.Difference;
@@ -39,7 +40,9 @@ public record StatusHandlers(
         CurrentMembers current) {
 
     public void register(Handlers handlers) {
-        handlers.add(MonitoringOperations.STATUS, call -> ClusterStatus.of(status(call)));
+        handlers.add(
+                MonitoringOperations.STATUS,
+                call -> ClusterStatus.of(status(call), SuggestedCommands::parse));
         handlers.add(MonitoringOperations.STATUS_NODE, _ -> new NodeStatus(local.asMember("")));
     }
 

@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import safekit.api.Printer;
 import safekit.api.Result;
+import safekit.api.catalog.SuggestedCommands;
 import safekit.api.monitoring.ClusterStatus;
 import safekit.api.monitoring.HealthReport;
 import safekit.api.monitoring.StateReport;
@@ -17,10 +19,13 @@ import safekit.core.config.module.service.Mode;
 import safekit.core.health.CheckResult;
 import safekit.core.health.ModuleHealth;
 import safekit.core.health.NodeFacts;
+import safekit.core.maintenance.Reports;
+import safekit.core.maintenance.Window;
 import safekit.core.status.Condition;
 import safekit.core.status.Judgement;
 import safekit.core.status.Matter;
 import safekit.core.status.Member;
+import safekit.core.status.ReportedProblem;
 import safekit.node.admin.operation.Json;
 
 /** The text and JSON forms on which users' scripts rely. */
@@ -36,9 +41,9 @@ class ResultFormsTest {
                         "modules":[{"module":"db","mode":"mirror","serving":["node1"],\
                         "known":true,"data":"safe on both nodes","safe":true,\
                         "nodes":[{"node":"node1","state":"PRIM","substate":"Ready",\
-                        "copy":"good","percent":-1},\
+                        "copy":"good","percent":-1,"rule":"","end":"runs","why":""},\
                         {"node":"node2","state":"SECOND","substate":"Ready",\
-                        "copy":"good","percent":-1}]}],\
+                        "copy":"good","percent":-1,"rule":"","end":"runs","why":""}]}],\
                         "matters":[]}""");
         assertThat(Json.write(status(new Member("node2", "it is off", List.of()))))
                 .contains(
@@ -46,7 +51,43 @@ class ResultFormsTest {
                         "matters":[{"level":"attention","module":"",\
                         "what":"node2 is not known to this node: it is off",\
                         "cause":"Is it on, and is its network up?",\
-                        "steps":[{"when":"","node":"node2","command":"safekit status"}]}""");
+                        "steps":[{"when":"","node":"node2","command":"safekit status",\
+                        "action":{"operation":"status","module":"","arguments":{}}}]}""");
+    }
+
+    @Test
+    void status_reports_what_another_node_has_turned_off() {
+        var reports = new Reports(Long::toString);
+        var window = new Window(1, true, 60, 120, "alice", "new; faster disks");
+        List<String> sent =
+                Stream.of(
+                                reports.window("db", window, 61_000),
+                                reports.drained("bob", 0, List.of()),
+                                reports.switchedOff("db", "checker", "carol", 1))
+                        .map(ReportedProblem::print)
+                        .toList();
+        var other =
+                new Member(
+                        "node2",
+                        "",
+                        member("node2", "SECOND").modules(),
+                        ReportedProblem.parseAll(sent));
+
+        assertThat(status(other).matters())
+                .extracting(ClusterStatus.Finding::suspension)
+                .containsExactly(
+                        new ClusterStatus.Suspended(
+                                "maintenance",
+                                "",
+                                "alice",
+                                "1970-01-01T00:01:00Z",
+                                "1970-01-01T00:02:00Z",
+                                "new; faster disks"),
+                        new ClusterStatus.Suspended(
+                                "drain", "node2", "bob", "1970-01-01T00:00:00Z", null, ""),
+                        new ClusterStatus.Suspended(
+                                "checker", "node2", "carol", "1970-01-01T00:00:01Z", null, ""));
+        assertThat(status(other).matters()).allMatch(each -> each.steps().size() == 1);
     }
 
     @Test
@@ -83,7 +124,11 @@ class ResultFormsTest {
                                 "Change it.",
                                 List.of(step)));
         var nodes = List.of(new NodeFacts("node1", List.of()), new NodeFacts("node2", List.of()));
-        var report = HealthReport.of("node1", List.of(new ModuleHealth("db", nodes, results)));
+        var report =
+                HealthReport.of(
+                        "node1",
+                        List.of(new ModuleHealth("db", nodes, results)),
+                        SuggestedCommands::parse);
 
         assertThat(report.exitCode()).isEqualTo(1);
         assertThat(text(report))
@@ -125,7 +170,8 @@ class ResultFormsTest {
 
     private static ClusterStatus status(Member other) {
         return ClusterStatus.of(
-                Judgement.of("node1", List.of(member("node1", "PRIM"), other), List.of()));
+                Judgement.of("node1", List.of(member("node1", "PRIM"), other), List.of()),
+                SuggestedCommands::parse);
     }
 
     private static Member member(String node, String state) {

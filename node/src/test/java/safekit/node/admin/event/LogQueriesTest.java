@@ -1,0 +1,120 @@
+package safekit.node.admin.event;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.EnumSet;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import safekit.api.CommandFailed;
+import safekit.api.event.ScriptLog;
+import safekit.api.event.Timeline;
+import safekit.core.message.Level;
+import safekit.core.message.Message;
+import safekit.node.admin.operation.DateArgument;
+import safekit.node.admin.operation.Json;
+import safekit.node.home.Home;
+import safekit.node.home.ModuleHome;
+import safekit.node.store.LogEntry;
+import safekit.node.store.ModuleLog;
+
+class LogQueriesTest {
+    private static final String FILE = "userlog_2026-12-20T031000_start_prim.ulog";
+
+    @TempDir Path directory;
+
+    private ModuleHome module() {
+        return new Home(directory, directory.resolve("var")).module("db");
+    }
+
+    @BeforeEach
+    void writeLog() throws IOException {
+        Files.createDirectories(module().userVar());
+        try (var log = new ModuleLog(module().log())) {
+            log.write(Message.LOCAL_STATE.line("WAIT NotReady"), 1);
+            log.write(Message.SCRIPT_LOGGED.line("start_prim", FILE), 2);
+            log.write(Message.LOCAL_STATE.line("ALONE Ready"), 2);
+            log.write(Message.PRINT_EVENT.line("Script start_prim > " + FILE), 0);
+            assertThat(log.flush(60_000)).isTrue();
+        }
+    }
+
+    @Test
+    void only_the_line_of_a_script_leads_to_the_end_of_its_output()
+            throws IOException, CommandFailed {
+        assertThatThrownBy(() -> ScriptLogs.read(module(), 2))
+                .hasMessageContaining("does not exist");
+        Files.writeString(
+                module().userVar().resolve(FILE), "x".repeat(ScriptLogs.MAX_BYTES) + "end");
+
+        ScriptLog output = ScriptLogs.read(module(), 2);
+
+        assertThat(output.truncated()).isTrue();
+        assertThat(output.text()).hasSize(ScriptLogs.MAX_BYTES).endsWith("xend");
+        assertThatThrownBy(() -> ScriptLogs.read(module(), 4))
+                .hasMessageContaining("no script output");
+        assertThatThrownBy(() -> ScriptLogs.read(module(), 99))
+                .hasMessageContaining("no script output");
+    }
+
+    @Test
+    void a_transition_is_found_by_its_line() throws SQLException {
+        assertThat(ModuleLog.transitionAt(module().log(), 1).state()).isEqualTo(1);
+        assertThat(ModuleLog.transitionAt(module().log(), 3).chain())
+                .extracting(LogEntry::id)
+                .containsExactly(2L, 3L);
+    }
+
+    @Test
+    void a_range_includes_both_ends() throws SQLException, CommandFailed {
+        String time = ModuleLog.withId(module().log(), 2).getFirst().message().time();
+
+        assertThat(between(time, time)).contains(2L);
+        assertThat(between("2000-01-01", "2000-01-02")).isEmpty();
+        assertThat(between("2999-01-01", "2999-01-02")).isEmpty();
+        assertThat(DateArgument.firstMicros("1970-01-01T01:00:01.5+01:00", ZoneOffset.UTC))
+                .isEqualTo(1_500_000);
+        assertThat(DateArgument.lastMicros("1970-01-01", ZoneOffset.UTC))
+                .isEqualTo(86_399_999_999L);
+    }
+
+    private List<Long> between(String from, String until) throws SQLException, CommandFailed {
+        var selection =
+                new ModuleLog.Selection(
+                        null,
+                        null,
+                        10,
+                        EnumSet.allOf(Level.class),
+                        "",
+                        null,
+                        DateArgument.firstMicros(from, ZoneOffset.UTC),
+                        DateArgument.lastMicros(until, ZoneOffset.UTC));
+        return ModuleLog.select(module().log(), selection).stream().map(LogEntry::id).toList();
+    }
+
+    @Test
+    void a_clock_offset_needs_the_time_of_the_other_node() throws IOException {
+        var sent =
+                new Timeline(
+                        List.of(),
+                        false,
+                        List.of(),
+                        Instant.ofEpochMilli(6010).toString(),
+                        List.of());
+        Timeline current = Json.read(Timeline.class, Json.write(sent));
+        Timeline older =
+                Json.read(Timeline.class, "{\"changes\":[],\"more\":false,\"missing\":[]}");
+
+        assertThat(new TimelineHandlers.Reply(1000, current, 1020).clock("b"))
+                .contains(new Timeline.Clock("b", 5000, 11));
+        assertThat(new TimelineHandlers.Reply(1000, older, 1020).clock("b")).isEmpty();
+    }
+}
