@@ -1,4 +1,5 @@
 <!DOCTYPE safe>
+<!-- A mirror with a custom checker. -->
 <safe>
   <!-- A test of your own decides whether the application is restarted: bin/checker.sh. -->
   <!-- Address that clients use; it follows the primary. -->

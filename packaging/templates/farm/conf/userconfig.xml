@@ -1,4 +1,5 @@
 <!DOCTYPE safe>
+<!-- Load balancing of a virtual IP address over several nodes. -->
 <safe>
   <!-- Services of the application, separated by commas: start_both starts them in this order. -->
   <macro name="SERVICES" value="service1, service2"/>

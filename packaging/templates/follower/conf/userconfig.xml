@@ -1,4 +1,5 @@
 <!DOCTYPE safe>
+<!-- A light module that follows the module leader. -->
 <safe>
   <!-- Runs where the module 'leader' serves, and starts again when that one does. -->
   <service mode="light" boot="off">

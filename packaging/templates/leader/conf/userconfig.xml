@@ -1,4 +1,5 @@
 <!DOCTYPE safe>
+<!-- A mirror that starts and stops the module follower. -->
 <safe>
   <!-- Its scripts start and stop the module 'follower' on the same node. -->
   <!-- Address that clients use; it follows the primary. -->

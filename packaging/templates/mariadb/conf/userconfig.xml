@@ -1,4 +1,5 @@
 <!DOCTYPE safe>
+<!-- MariaDB on a mirror. -->
 <safe>
   <!-- MariaDB. The system must not start it by itself: systemctl disable mariadb -->
   <!-- Address that clients use; it follows the primary. -->

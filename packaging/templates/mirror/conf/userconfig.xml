@@ -1,4 +1,5 @@
 <!DOCTYPE safe>
+<!-- Failover between two nodes, with a virtual IP address and replicated directories. -->
 <safe>
   <!-- Services of the application, separated by commas: start_prim starts them in this order. -->
   <macro name="SERVICES" value="service1, service2"/>

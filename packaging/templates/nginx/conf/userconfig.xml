@@ -1,4 +1,5 @@
 <!DOCTYPE safe>
+<!-- nginx on a load-balanced farm. -->
 <safe>
   <!-- nginx on each node. The system must not start it by itself: systemctl disable nginx -->
   <!-- Address that clients use; all nodes have it. -->

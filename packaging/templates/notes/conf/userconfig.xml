@@ -1,4 +1,5 @@
 <!DOCTYPE safe>
+<!-- A small web application on a mirror, for trying out a failover. -->
 <safe>
   <!-- Address that clients use, directory of the notes, port of the service. -->
   <macro name="VIRTUAL_IP" value="10.1.0.126"/>

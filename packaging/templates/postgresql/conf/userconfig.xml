@@ -1,4 +1,5 @@
 <!DOCTYPE safe>
+<!-- PostgreSQL on a mirror. -->
 <safe>
   <!-- PostgreSQL. The system must not start it by itself: systemctl disable postgresql -->
   <!-- Address that clients use; it follows the primary. -->

@@ -1,4 +1,5 @@
 <!DOCTYPE safe>
+<!-- A mirror with process monitoring. -->
 <safe>
   <!-- Three programs that do nothing, monitored in three ways. -->
   <service mode="mirror">

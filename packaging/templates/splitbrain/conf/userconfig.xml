@@ -1,4 +1,5 @@
 <!DOCTYPE safe>
+<!-- A mirror that pings a witness to avoid split brain. -->
 <safe>
   <!-- When the nodes do not hear each other, only one that reaches the witness serves. -->
   <!-- Address that clients use; it follows the primary. -->

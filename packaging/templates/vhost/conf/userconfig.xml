@@ -1,4 +1,5 @@
 <!DOCTYPE safe>
+<!-- A mirror whose application sees a virtual host name. -->
 <safe>
   <!-- The application sees the same host name on both nodes. -->
   <!-- Address that clients use; it follows the primary. -->

@@ -23,6 +23,7 @@ public final class Catalog {
         add(InitOperations.SUBJECT);
         add(ModuleOperations.SUBJECT);
         add(ModuleFileOperations.SUBJECT);
+        add(DraftOperations.SUBJECT);
         add(DeliveryOperations.SUBJECT);
         add(ClusterOperations.SUBJECT);
         add(WebOperations.SUBJECT);

@@ -14,9 +14,16 @@ public record TemplateList(List<Template> templates) implements Result {
      * @param mode {@code mirror}, {@code farm} or {@code light}; null if there is an error
      * @param backup whether it is the backup of an uninstalled module
      * @param error why its configuration cannot be read; null if it can
+     * @param category generic, demo, published, other or backup; null from an older version
+     * @param description the comment before {@code <safe>} in its userconfig.xml; null without one
      */
     public record Template(
-            String name, @Nullable String mode, boolean backup, @Nullable String error) {}
+            String name,
+            @Nullable String mode,
+            boolean backup,
+            @Nullable String error,
+            @Nullable String category,
+            @Nullable String description) {}
 
     @Override
     public void print(Printer out) {

@@ -18,7 +18,10 @@ import safekit.node.admin.handler.control.Transitions;
 import safekit.node.admin.handler.control.WaitHandlers;
 import safekit.node.admin.handler.data.AddressHandlers;
 import safekit.node.admin.handler.data.FarmHandlers;
+import safekit.node.admin.handler.data.ModuleDataHandlers;
 import safekit.node.admin.handler.data.QuarantineHandlers;
+import safekit.node.admin.handler.draft.ClusterDraftHandlers;
+import safekit.node.admin.handler.draft.ModuleDraftHandlers;
 import safekit.node.admin.handler.monitoring.LayoutHandlers;
 import safekit.node.admin.handler.monitoring.LogHandlers;
 import safekit.node.admin.handler.monitoring.MetricsHandlers;
@@ -130,6 +133,7 @@ record HandlerParts(
         Supervisor supervisor = services.supervisor();
         new ResyncHandlers(modules, supervisor, records).register(handlers);
         new ComparisonHandlers(modules, supervisor.questions()).register(handlers);
+        new ModuleDataHandlers(modules).register(handlers);
         new FarmHandlers(modules, supervisor).register(handlers);
         new AddressHandlers(modules, supervisor).register(handlers);
         var quarantines = new QuarantineHandlers(services.home(), modules, supervisor);
@@ -145,6 +149,8 @@ record HandlerParts(
         var change = new LocalClusterChange(home, cluster, modules, services.supervisor());
         new ClusterHandlers(home, cluster, change, services.supervisor(), services.nodes())
                 .register(handlers);
+        new ClusterDraftHandlers(services, query).register(handlers);
+        new ModuleDraftHandlers(services, states, query).register(handlers);
         new TopologyHandlers(topology, cluster, listener).register(handlers);
         new InitHandlers(creation, new LocalChecks(home, modules), modules).register(handlers);
     }

@@ -6,20 +6,17 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.core.bytes.Bytes;
 import safekit.core.config.Finding;
-import safekit.core.config.Findings;
 import safekit.core.config.IpAddress;
 import safekit.core.config.Parsed;
 import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.cluster.ClusterReader;
 import safekit.core.config.cluster.Lan;
 import safekit.core.config.cluster.Node;
-import safekit.core.config.module.address.LocalAddress;
 import safekit.core.config.xml.XmlBytes;
 import safekit.core.farm.MemberTable.Confinfo;
 import safekit.node.local.Reporter;
@@ -65,7 +62,7 @@ public final class ClusterCommands {
         if (applied != null) {
             ClusterConfig config = checked(files.xml().toString(), applied.xml(), new Quiet());
             try {
-                apply(config, ownNode(config), applied);
+                apply(config, ClusterChecks.ownNode(config), applied);
             } catch (CommandFailed unknown) {
                 missing =
                         "the cluster is configured, and waits for this node's network: "
@@ -172,8 +169,8 @@ public final class ClusterCommands {
         String name = file == null ? files.xml().toString() : file.toString();
         ClusterConfig config = checked(name, xml, new Told(reporter));
         reachable(name, config, reporter);
-        String ownNode = ownNode(config);
-        unresolved(name, config).forEach(finding -> reporter.warn(finding.text()));
+        String ownNode = ClusterChecks.ownNode(config);
+        ClusterChecks.unresolved(name, config).forEach(finding -> reporter.warn(finding.text()));
         admission.admit(config, ownNode);
         return new Prepared(xml, new Cluster.Key(key), config, ownNode);
     }
@@ -349,34 +346,6 @@ public final class ClusterCommands {
         return parsed.usable();
     }
 
-    private static String ownNode(ClusterConfig config) throws IOException, CommandFailed {
-        List<LocalAddress> addresses = OwnNode.localAddresses();
-        Set<String> names = OwnNode.candidates(config, addresses);
-        if (names.size() != 1) {
-            throw new CommandFailed(
-                    Code.INVALID_CONFIGURATION,
-                    names.isEmpty()
-                            ? "no node of the cluster has an address of this machine that is up: the"
-                                    + " cluster has "
-                                    + addressesOf(config)
-                                    + "; this machine has "
-                                    + addresses.stream()
-                                            .map(each -> each.address().toString())
-                                            .collect(Collectors.joining(", "))
-                            : "several nodes of the cluster have an address of this machine: "
-                                    + String.join(", ", names));
-        }
-        return names.iterator().next();
-    }
-
-    private static String addressesOf(ClusterConfig config) {
-        return config.lans().stream()
-                .flatMap(lan -> lan.nodes().stream())
-                .map(node -> node.name() + " " + node.ownAddress().host())
-                .distinct()
-                .collect(Collectors.joining(", "));
-    }
-
     /**
      * Refuses a cluster with a node that nobody else can reach: each would take the others for
      * dead.
@@ -390,23 +359,6 @@ public final class ClusterCommands {
                     Code.INVALID_CONFIGURATION,
                     "the nodes of " + name + " could not reach each other");
         }
-    }
-
-    private static List<Finding> unresolved(String name, ClusterConfig config) {
-        var findings = new Findings(name);
-        for (Lan lan : config.lans()) {
-            for (Node node : lan.nodes()) {
-                if (OwnNode.resolve(node.address()) == null) {
-                    findings.warning(
-                            node.source().of("addr"),
-                            "%s cannot be resolved now".formatted(node.address().host()),
-                            "this node does not speak with '%s' in the lan '%s' before it can"
-                                    .formatted(node.name(), lan.name()),
-                            "IP addresses do not depend on other servers");
-                }
-            }
-        }
-        return findings.inReadingOrder();
     }
 
     private static String resolved(ClusterConfig config) {

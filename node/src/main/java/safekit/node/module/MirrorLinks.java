@@ -9,6 +9,7 @@ import safekit.core.bytes.Mismatch;
 import safekit.core.bytes.Refusal;
 import safekit.core.config.cluster.ClusterChange;
 import safekit.core.config.cluster.ClusterConfig;
+import safekit.core.config.module.PairChanges;
 import safekit.core.failover.Resources;
 import safekit.core.mirror.Beat;
 import safekit.core.mirror.Event;
@@ -180,20 +181,20 @@ final class MirrorLinks implements ClusterMove.Module {
      * then both must hear each other, and must agree on when one is lost.
      */
     private String whileBothRun(ModuleSetup next) {
-        String what = "";
         Settings.Hearing then = next.settings().hearing();
         Settings.Hearing now = setup.settings().hearing();
-        if (!next.hasKeyOf(setup) && (!isMove(next) || next.hasOwnKey() || setup.hasOwnKey())) {
-            what = "the key of the module changes";
-        } else if (then.pulseNanos() != now.pulseNanos()
-                || then.timeoutNanos() != now.timeoutNanos()) {
-            what = "pulse or timeout of the heartbeats change";
-        } else if (setup.routes().stream().noneMatch(route -> isHeardThen(route, next))) {
-            what = "no heartbeat that is up stays as it is";
-        }
-        return what.isEmpty()
+        List<String> reasons =
+                PairChanges.reasons(
+                        !next.hasKeyOf(setup)
+                                && (!isMove(next) || next.hasOwnKey() || setup.hasOwnKey()),
+                        then.pulseNanos() != now.pulseNanos()
+                                || then.timeoutNanos() != now.timeoutNanos(),
+                        setup.routes().stream().anyMatch(route -> isHeardThen(route, next)));
+        return reasons.isEmpty()
                 ? ""
-                : what + ", which can be while the module is ALONE only. " + withoutSecondary();
+                : reasons.getFirst()
+                        + ", which can be while the module is ALONE only. "
+                        + withoutSecondary();
     }
 
     /** How to apply a configuration while the secondary is stopped. Both nodes say the same. */

@@ -25,6 +25,8 @@ public record UserSetting(Path file) {
     /** The switch of {@code safekit errd}. */
     public static final String ERRD = "errd";
 
+    private static final List<String> RESET_BY_CONFIG = List.of(FAILOVER, CHECKER, ERRD);
+
     /** The switch of {@code safekit boot}. */
     public static final String BOOT = "boot";
 
@@ -41,12 +43,19 @@ public record UserSetting(Path file) {
      */
     public static List<String> reset(ModuleHome module) throws IOException {
         var touched = new ArrayList<String>();
-        for (String name : new String[] {FAILOVER, CHECKER, ERRD}) {
+        for (String name : RESET_BY_CONFIG) {
             if (of(module, name).forget()) {
                 touched.add(name);
             }
         }
         return touched;
+    }
+
+    /** The switches that {@link #reset} would remove now. */
+    public static List<String> toReset(ModuleHome module) {
+        return RESET_BY_CONFIG.stream()
+                .filter(name -> Files.exists(of(module, name).file))
+                .toList();
     }
 
     /** Removes the switch. Returns whether an administrator had set it. */

@@ -10,6 +10,7 @@ final class Examples {
             Map.ofEntries(
                     Map.entry("module", "db"),
                     Map.entry("module name", "conf/userconfig.xml"),
+                    Map.entry("template", "generic/mirror.safe"),
                     Map.entry("user name", "alice"),
                     Map.entry("apikey name", "prometheus"),
                     Map.entry("name", "nginx"),

@@ -28,12 +28,17 @@ public final class Routes {
             PUT    /cluster/config                        | cluster file write
             DELETE /cluster/config                        | cluster deconfig
             POST   /cluster/config/check                  | cluster confcheck
+            POST   /cluster/config/validate               | cluster validate
+            POST   /cluster/config/impact                 | cluster impact
+            POST   /cluster/probe                         | cluster probe
             POST   /cluster/config/apply                  | -G
             POST   /cluster/config/apply-local            | cluster config
             GET    /cluster/config/signatures             | cluster confinfo
             POST   /cluster/key                           | cluster genkey
             DELETE /cluster/key                           | cluster delkey
             GET    /templates                             | module templates
+            GET    /templates/download                    | module template
+            GET    /vocabulary                            | module vocabulary
             GET    /module-ids                            | module listid
             GET    /ports                                 | module getports
             POST   /init                                  | init | yes=on
@@ -49,6 +54,8 @@ public final class Routes {
             PUT    /modules/{module}/config/files/{name}  | module file write
             DELETE /modules/{module}/config/files/{name}  | module file delete
             POST   /modules/{module}/config/check         | confcheck
+            POST   /modules/{module}/config/validate      | module validate
+            POST   /modules/{module}/config/impact        | module impact
             POST   /modules/{module}/config/apply         | -E
             POST   /modules/{module}/config/apply-local   | config
             POST   /modules/{module}/config/restore       | confrestore

@@ -101,8 +101,8 @@ final class MacroExpansion {
         if (known == null) {
             findings.warning(
                     attribute.valueAt(),
-                    "%" + name + "% is not defined and is kept as it is",
-                    "no macro and no environment variable has this name",
+                    "%" + name + "% is not defined" + UndefinedVariables.KEPT,
+                    UndefinedVariables.WHY,
                     Spelling.hint(name, macros.keySet()));
         }
         return known;

@@ -38,6 +38,17 @@ public final class StaticChanges {
 
     /** The changes that the running module cannot take over; often none. */
     public static List<StaticChange> between(ModuleConfig before, ModuleConfig after) {
+        return all(before, after).stream().filter(each -> !isDynamic(each.path())).toList();
+    }
+
+    /** The other changes, which it applies live. A macro counts only where it is used. */
+    public static List<StaticChange> live(ModuleConfig before, ModuleConfig after) {
+        return all(before, after).stream()
+                .filter(each -> isDynamic(each.path()) && !each.path().startsWith("safe/macro"))
+                .toList();
+    }
+
+    private static List<StaticChange> all(ModuleConfig before, ModuleConfig after) {
         StaticChanges comparison = new StaticChanges();
         comparison.compare("safe", ModuleXml.tree(before), ModuleXml.tree(after));
         return List.copyOf(comparison.changes);
@@ -67,9 +78,7 @@ public final class StaticChanges {
         before.children().forEach(child -> children.add(child.name()));
         after.children().forEach(child -> children.add(child.name()));
         for (String child : children) {
-            if (!isDynamic(path + "/" + child)) {
-                children(path + "/" + child, named(before, child), named(after, child));
-            }
+            children(path + "/" + child, named(before, child), named(after, child));
         }
         String oldText = text(before);
         String newText = text(after);
@@ -81,7 +90,7 @@ public final class StaticChanges {
     private void attribute(String path, XmlElement before, XmlElement after, String name) {
         String oldValue = value(before, name);
         String newValue = value(after, name);
-        if (!oldValue.equals(newValue) && !isDynamic(path)) {
+        if (!oldValue.equals(newValue)) {
             changes.add(new StaticChange(path, oldValue, newValue, after.placeOf(name)));
         }
     }

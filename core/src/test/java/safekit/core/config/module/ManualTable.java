@@ -63,6 +63,43 @@ final class ManualTable {
         return result.toString();
     }
 
+    /** The rows of {@code VocabularyTables}, with the descriptions from this page. */
+    List<String> vocabulary(String page) {
+        var vocabulary = new ArrayList<String>();
+        Matcher tables = TABLE.matcher(page);
+        while (tables.find()) {
+            Map<String, String> written = written(tables.group());
+            String name = written.keySet().iterator().next().replaceAll("[*`<>]", "");
+            List<Element> rows =
+                    elements.stream().filter(e -> section.apply(e).equals(name)).toList();
+            for (Element element : rows) {
+                String label = ELEMENT + label(element, rows) + "`**";
+                vocabulary.add(entry(element, "", written.getOrDefault(label, "")));
+                element.attributes()
+                        .forEach(
+                                (attribute, value) -> {
+                                    if (!value.equals(Vocabulary.IGNORED)) {
+                                        String meaning =
+                                                written.getOrDefault(
+                                                        label + "`" + attribute + "`", "");
+                                        vocabulary.add(entry(element, attribute, meaning));
+                                    }
+                                });
+            }
+        }
+        return vocabulary;
+    }
+
+    private String entry(Element element, String attribute, String meaning) {
+        return String.join(
+                "|",
+                String.join("/", element.path()) + (attribute.isEmpty() ? "" : "@" + attribute),
+                value(element.attributes().getOrDefault(attribute, "")),
+                columns.getFirst().cell().of(element, attribute),
+                columns.size() > 1 ? columns.get(1).cell().of(element, attribute) : "",
+                meaning.replaceAll("\\[([^]]+)]\\([^)]+\\)", "$1"));
+    }
+
     /** What people have written about each element and attribute, in their order. */
     private static Map<String, String> written(String table) {
         Map<String, String> written = new LinkedHashMap<>();

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -128,6 +129,26 @@ class ManualTest {
         String corrected = table.corrected(Fixtures.text(page));
         Fixtures.golden(page, corrected);
         assertThat(ManualTable.withoutMeaning(corrected)).as("rows that say nothing").isEmpty();
+        compareVocabulary(
+                file.replace(".xml", "").toUpperCase(Locale.ROOT), table.vocabulary(corrected));
+    }
+
+    /** Both tests of this class may rewrite the file. */
+    private static synchronized void compareVocabulary(String constant, List<String> rows) {
+        Path source =
+                MANUAL.resolve(
+                        "../../core/src/main/java/safekit/core/config/VocabularyTables.java");
+        String text = Fixtures.text(source);
+        String quotes = "\"\"\"";
+        int start = text.indexOf(quotes, text.indexOf("String " + constant)) + quotes.length();
+        String block = String.join("\n", rows).replace("\\", "\\\\").indent(12);
+        Fixtures.golden(
+                source,
+                text.substring(0, start)
+                        + "\n"
+                        + block
+                        + " ".repeat(12)
+                        + text.substring(text.indexOf(quotes, start)));
     }
 
     /** Checks that the sample has each element that a reader accepts. */

@@ -16,17 +16,17 @@ import java.util.concurrent.TimeoutException;
  * until its deadline. Such a thread cannot be interrupted, so no further one is started for the
  * same key until it has ended. Thread-safe.
  */
-final class TimedTasks {
+public final class TimedTasks {
     private final Map<String, Future<?>> overdue = new ConcurrentHashMap<>();
 
     /** A task that was started. */
     @FunctionalInterface
-    interface Running<T> {
+    public interface Running<T> {
         /** Waits for the result. Any failure of the task becomes an IOException. */
         T await() throws IOException, TimeoutException;
     }
 
-    <T> Running<T> start(String key, Duration timeout, Callable<T> work) {
+    public <T> Running<T> start(String key, Duration timeout, Callable<T> work) {
         overdue.values().removeIf(Future::isDone);
         if (overdue.containsKey(key)) {
             return () -> {
@@ -35,7 +35,7 @@ final class TimedTasks {
         }
         long deadline = System.nanoTime() + timeout.toNanos();
         var task = new FutureTask<>(work);
-        Thread.ofPlatform().name("health check: " + key).daemon().start(task);
+        Thread.ofPlatform().name("timed task: " + key).daemon().start(task);
         return () -> {
             try {
                 return task.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);

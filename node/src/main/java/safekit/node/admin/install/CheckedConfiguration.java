@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.Finding;
 import safekit.core.config.Findings;
@@ -45,7 +46,7 @@ import safekit.node.setup.ActiveConfig;
  * @param usable the configuration with its generated checkers; null when there is an error
  * @param findings errors and warnings
  */
-record CheckedConfiguration(@Nullable ModuleConfig usable, List<Finding> findings) {
+public record CheckedConfiguration(@Nullable ModuleConfig usable, List<Finding> findings) {
     private static final long LARGEST_SCRIPT = 1 << 20;
 
     static CheckedConfiguration read(
@@ -58,7 +59,27 @@ record CheckedConfiguration(@Nullable ModuleConfig usable, List<Finding> finding
         String file = module.userconfig().toString();
         ModuleContext context =
                 ModuleContexts.of(home, modules, module, cluster.config(), cluster.ownNode());
-        Parsed<String> text = XmlBytes.decode(file, Files.readAllBytes(module.userconfig()));
+        byte[] content = Files.readAllBytes(module.userconfig());
+        Path scripts = module.current().resolve("bin");
+        return draft(home, context, file, content, scripts, environment)
+                .withTraffic(file, modules.id(module), module, cluster);
+    }
+
+    /**
+     * Checks a text that need not be saved. It starts no program, so the traffic rules of a farm
+     * are not tried.
+     *
+     * @param scripts the directory of the module's scripts; null if they are on another node
+     */
+    public static CheckedConfiguration draft(
+            Home home,
+            ModuleContext context,
+            String file,
+            byte[] content,
+            @Nullable Path scripts,
+            Map<String, String> environment)
+            throws IOException {
+        Parsed<String> text = XmlBytes.decode(file, content);
         List<Finding> findings = new ArrayList<>(text.findings());
         if (!text.isUsable()) {
             return new CheckedConfiguration(null, findings);
@@ -73,20 +94,28 @@ record CheckedConfiguration(@Nullable ModuleConfig usable, List<Finding> finding
         findings.addAll(Requirements.directories(file, config));
         findings.addAll(Expressions.check(file, config));
         findings.addAll(certificates(file, config, home));
-        Path scripts = module.current().resolve("bin");
-        findings.addAll(scripts(file, config, scripts));
-        findings.addAll(Requirements.scripts(file, config, scripts));
-        findings.addAll(new ScriptFormats(scripts, config).check(file));
-        findings.addAll(Executables.check(file, config, scripts));
+        if (scripts != null) {
+            findings.addAll(scripts(file, config, scripts));
+            findings.addAll(Requirements.scripts(file, config, scripts));
+            findings.addAll(new ScriptFormats(scripts, config).check(file));
+            findings.addAll(Executables.check(file, config, scripts));
+        }
         List<LocalAddress> own = ownAddresses(context.otherModules());
         Parsed<ModuleConfig> complete =
                 GeneratedCheckers.add(file, config, own, resolvedNames(config));
         findings.addAll(complete.findings());
-        if (findings.stream().noneMatch(Finding::isError)) {
-            findings.addAll(traffic(file, config, modules.id(module), module, cluster));
-        }
         Parsed<ModuleConfig> all = new Parsed<>(complete.value(), findings);
         return new CheckedConfiguration(all.isUsable() ? all.usable() : null, findings);
+    }
+
+    private CheckedConfiguration withTraffic(
+            String file, int id, ModuleHome module, Cluster cluster) {
+        List<Finding> errors =
+                usable == null ? List.of() : traffic(file, usable, id, module, cluster);
+        return errors.isEmpty()
+                ? this
+                : new CheckedConfiguration(
+                        null, Stream.concat(findings.stream(), errors.stream()).toList());
     }
 
     /**

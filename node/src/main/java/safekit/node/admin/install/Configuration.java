@@ -13,6 +13,7 @@ import safekit.core.config.Finding;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleReader;
 import safekit.core.config.module.ModuleXml;
+import safekit.core.config.module.UndefinedVariables;
 import safekit.core.config.xml.XmlBytes;
 import safekit.node.cluster.Cluster;
 import safekit.node.disk.DurableFile;
@@ -55,6 +56,8 @@ public final class Configuration {
          */
         void reconfigure() throws IOException, CommandFailed;
     }
+
+    private static final String KEY = "conf/modulekey.dat";
 
     private final Home home;
     private final Modules modules;
@@ -132,10 +135,36 @@ public final class Configuration {
         ConfigInfo.Version active = null;
         if (modules.isConfigured(name)) {
             String signature = ConfigSignature.of(module.active()).hex();
-            active = new ConfigInfo.Version(signature, configuredAt(module));
+            active =
+                    new ConfigInfo.Version(
+                            signature, configuredAt(module), hasKey(module.active()));
         }
         ConfigSignature current = ConfigSignature.of(module.current());
-        return new ConfigInfo(active, new ConfigInfo.Version(current.hex(), current.date()));
+        return new ConfigInfo(
+                active,
+                new ConfigInfo.Version(current.hex(), current.date(), hasKey(module.current())));
+    }
+
+    private static boolean hasKey(Path tree) {
+        return Files.exists(tree.resolve(KEY));
+    }
+
+    /** The SHA-256 of the module's key in its edited or active files; empty if it has none. */
+    public static String keySignature(Path tree) throws IOException {
+        return hasKey(tree) ? EditableFiles.signature(Files.readAllBytes(tree.resolve(KEY))) : "";
+    }
+
+    /** Fails if the edited userconfig.xml has a {@code %NAME%} that none of its macros defines. */
+    public static void refuseVariables(ModuleHome module) throws IOException, CommandFailed {
+        List<Finding> errors =
+                UndefinedVariables.in("userconfig.xml", UsedVariables.text(module.userconfig()));
+        if (!errors.isEmpty()) {
+            throw new CommandFailed(
+                            Problem.Code.INVALID_CONFIGURATION,
+                            "the configuration of %s uses a variable that is not defined"
+                                    .formatted(module.name()))
+                    .because(String.join("\n", errors.stream().map(Finding::text).toList()));
+        }
     }
 
     /** When the module was last configured, in seconds since 1970. */

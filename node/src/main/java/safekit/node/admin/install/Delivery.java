@@ -7,6 +7,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
@@ -53,7 +54,7 @@ public final class Delivery {
         /** Packs the configuration that administrators edit. The caller deletes the archive. */
         public static Content of(Home home, Modules modules, ModuleHome module)
                 throws IOException, CommandFailed {
-            ModuleConfig edited = Configuration.readable(module, System.getenv());
+            ModuleConfig edited = Configuration.readable(module, Map.of());
             Path sent = FileTree.createPrivateDirectory(home.var().resolve("deliveries"));
             Path file = Files.createTempFile(sent, module.name(), ".sent");
             boolean packed = false;
@@ -231,20 +232,32 @@ public final class Delivery {
         if (!modules.isConfigured(module.name()) || !Files.exists(module.current())) {
             return;
         }
-        String edited = signature(module.current());
         Path draft = module.current().resolveSibling("." + module.name() + ".new");
         FileTree.delete(draft);
         try {
             ModuleArchive.unpack(archive, draft);
-            if (!edited.equals(active()) && !edited.equals(signature(draft))) {
-                throw new CommandFailed(
-                                Problem.Code.CONFLICT,
-                                module.current() + " was edited here and not applied")
-                        .advise("apply it from here, or copy " + module.active() + " over it");
-            }
+            refuseEdited(signature(draft));
         } finally {
             FileTree.delete(draft);
         }
+    }
+
+    /** Fails if files with this signature would replace unapplied edits of a configured module. */
+    public void refuseEdited(String incoming) throws IOException, CommandFailed {
+        String edited = signature(module.current());
+        if (!edited.equals(active()) && !edited.equals(incoming)) {
+            throw new CommandFailed(
+                            Problem.Code.CONFLICT,
+                            module.current() + " was edited here and not applied")
+                    .advise("apply it from here, or copy " + module.active() + " over it");
+        }
+    }
+
+    /**
+     * The signature of the edited files, as {@link #refuseEdited(String)} on another node takes it.
+     */
+    public String edited() throws IOException {
+        return signature(module.current());
     }
 
     private static String signature(Path directory) throws IOException {

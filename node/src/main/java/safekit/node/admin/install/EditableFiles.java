@@ -7,6 +7,7 @@ import static safekit.api.catalog.ModuleFileOperations.MAX_CONTENT;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -58,6 +59,20 @@ public record EditableFiles(ModuleHome module) {
 
     public static String signature(byte[] content) {
         return HexFormat.of().formatHex(ConfigSignature.sha256().digest(content));
+    }
+
+    /**
+     * Removes a byte order mark and Windows line ends from a text file in bin, where they would
+     * break a script. Other files, including programs, are returned as they are.
+     */
+    public static byte[] withUnixLineEnds(String name, byte[] content) {
+        String text = new String(content, StandardCharsets.ISO_8859_1);
+        if (!name.startsWith("bin/") || text.indexOf(0) >= 0) {
+            return content;
+        }
+        return text.replaceFirst("^\\xef\\xbb\\xbf", "")
+                .replace("\r\n", "\n")
+                .getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** Creates or replaces a file atomically, if it still has the expected signature. */
@@ -117,7 +132,7 @@ public record EditableFiles(ModuleHome module) {
         }
     }
 
-    private static void requireWithinLimit(String name, byte[] content) throws CommandFailed {
+    public static void requireWithinLimit(String name, byte[] content) throws CommandFailed {
         if (content.length > MAX_CONTENT) {
             throw new CommandFailed(
                             Problem.Code.TOO_LARGE,

@@ -18,12 +18,19 @@ public final class ModuleContexts {
     public static ModuleContext of(
             Home home, Modules modules, ModuleHome module, ClusterConfig cluster, String ownNode)
             throws IOException {
+        return of(home, modules, module.name(), modules.id(module), cluster, ownNode);
+    }
+
+    /** The same for a module that need not be installed. */
+    public static ModuleContext of(
+            Home home, Modules modules, String name, int id, ClusterConfig cluster, String ownNode)
+            throws IOException {
         return new ModuleContext(
                 cluster,
                 ownNode,
-                modules.id(module),
-                module.name(),
-                others(modules, module.name()),
+                id,
+                name,
+                others(modules, name),
                 home.safe().toRealPath().toString(),
                 home.var().toRealPath().toString());
     }

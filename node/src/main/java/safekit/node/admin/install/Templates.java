@@ -8,9 +8,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
+import safekit.api.config.FileContent;
 import safekit.api.config.TemplateList;
 import safekit.core.config.Parsed;
 import safekit.core.config.module.ModuleConfig;
@@ -22,25 +27,53 @@ import safekit.node.home.Home;
 public record Templates(Home home) {
     private static final String SUFFIX = ".safe";
     private static final int MAX_DEPTH = 3;
+    private static final Set<String> CATEGORIES = Set.of("generic", "demo", "published", "backup");
+    private static final Pattern COMMENT_OR_ELEMENT = Pattern.compile("(?s)<!--(.*?)-->|<\\w");
 
     /** A damaged file is listed with its error, so that it does not hide the others. */
     public TemplateList list() throws IOException {
         var templates = new ArrayList<TemplateList.Template>();
         for (Path file : all()) {
-            String name = home.applicationModules().relativize(file).toString();
-            try {
-                templates.add(new TemplateList.Template(name, mode(file), isBackup(file), null));
-            } catch (CommandFailed | IOException e) {
-                templates.add(
-                        new TemplateList.Template(name, null, isBackup(file), e.getMessage()));
-            }
+            templates.add(describe(file));
         }
         return new TemplateList(templates);
     }
 
-    private static String mode(Path archive) throws IOException, CommandFailed {
-        Parsed<ModuleConfig> parsed =
-                ModuleReader.read("conf/userconfig.xml", userconfig(archive), Map.of());
+    private TemplateList.Template describe(Path file) {
+        Path name = home.applicationModules().relativize(file);
+        String directory = name.getName(0).toString();
+        String category = CATEGORIES.contains(directory) ? directory : "other";
+        try {
+            String xml = userconfig(file);
+            return new TemplateList.Template(
+                    name.toString(), mode(xml), isBackup(file), null, category, description(xml));
+        } catch (CommandFailed | IOException e) {
+            return new TemplateList.Template(
+                    name.toString(), null, isBackup(file), e.getMessage(), category, null);
+        }
+    }
+
+    /** The first comment, if it stands before all elements. */
+    private static @Nullable String description(String xml) {
+        Matcher first = COMMENT_OR_ELEMENT.matcher(xml);
+        String comment = first.find() ? first.group(1) : null;
+        return comment == null ? null : comment.strip().replaceAll("\\s+", " ");
+    }
+
+    /** The file that {@code module install} would take for this name. */
+    public FileContent read(String name) throws IOException, CommandFailed {
+        List<Path> found = named(name);
+        if (found.isEmpty()) {
+            throw new CommandFailed(Problem.Code.NOT_FOUND, "there is no template " + name)
+                    .advise("%s lists the names", "safekit module templates");
+        }
+        byte[] content = EditableFiles.readLimited(found.getFirst());
+        String listed = home.applicationModules().relativize(found.getFirst()).toString();
+        return new FileContent(listed, EditableFiles.signature(content), content);
+    }
+
+    private static String mode(String xml) throws CommandFailed {
+        Parsed<ModuleConfig> parsed = ModuleReader.read("conf/userconfig.xml", xml, Map.of());
         ModuleConfig config = parsed.value();
         if (config == null) {
             throw new CommandFailed(

@@ -43,7 +43,7 @@ public record UsedVariables(Map<String, String> values) {
      * Reads a userconfig.xml. The text is empty for a file that is missing or cannot be decoded:
      * its check says so.
      */
-    private static String text(Path file) throws IOException {
+    static String text(Path file) throws IOException {
         String text =
                 Files.exists(file)
                         ? XmlBytes.decode(file.toString(), Files.readAllBytes(file)).value()

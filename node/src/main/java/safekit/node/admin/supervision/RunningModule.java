@@ -1,13 +1,13 @@
 package safekit.node.admin.supervision;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.PairChanges;
 import safekit.core.config.module.StaticChange;
 import safekit.core.config.module.StaticChanges;
 import safekit.core.config.module.service.Mode;
@@ -21,8 +21,6 @@ import safekit.node.store.UserSetting;
 
 /** Lets a running module take over another configuration. */
 public final class RunningModule implements Configuration.User {
-    private static final String KEY = "conf/modulekey.dat";
-
     private final Modules modules;
     private final ModuleCalls questions;
     private final Reporter reporter;
@@ -37,7 +35,19 @@ public final class RunningModule implements Configuration.User {
 
     @Override
     public void admit(ModuleHome module, ModuleConfig next) throws IOException, CommandFailed {
-        ModuleConfig before = modules.active(name);
+        boolean keyChanges =
+                !Configuration.keySignature(module.current())
+                        .equals(Configuration.keySignature(module.active()));
+        List<String> reasons = reasonsToStop(modules.active(name), next, keyChanges);
+        if (!reasons.isEmpty()) {
+            reasons.forEach(reporter::warn);
+            throw refusal(name, "is running and cannot take this over");
+        }
+    }
+
+    /** The changes that a running module cannot apply. */
+    public static List<String> reasonsToStop(
+            @Nullable ModuleConfig before, ModuleConfig next, boolean keyChanges) {
         var reasons = new ArrayList<String>();
         if (before != null) {
             StaticChanges.between(before, next).stream()
@@ -48,25 +58,16 @@ public final class RunningModule implements Configuration.User {
             }
         }
         // A mirror says itself whether its key can change now.
-        if (next.mode() != Mode.MIRROR
-                && !same(module.current().resolve(KEY), module.active().resolve(KEY))) {
-            reasons.add("the key of the module changes");
+        if (next.mode() != Mode.MIRROR && keyChanges) {
+            reasons.add(PairChanges.KEY);
         }
-        if (!reasons.isEmpty()) {
-            reasons.forEach(reporter::warn);
-            throw refusal(name, "is running and cannot take this over");
-        }
+        return reasons;
     }
 
     /** Refuses a command because the module runs. */
     public static CommandFailed refusal(String name, String why) {
         return new CommandFailed(Problem.Code.CONFLICT, "the module %s %s".formatted(name, why))
                 .advise("stop it first with %s", "safekit stop -m " + name);
-    }
-
-    private static boolean same(Path one, Path other) throws IOException {
-        boolean both = Files.exists(one) && Files.exists(other);
-        return both ? Files.mismatch(one, other) < 0 : Files.exists(one) == Files.exists(other);
     }
 
     /** Sets these switches of the module back to what the configuration says. */

@@ -61,7 +61,8 @@ record ClusterEffects(Home home, Modules modules, List<String> running, @Nullabl
                 .formatted(name, effect.why());
     }
 
-    private Map<String, ClusterEffect> of(ClusterConfig next, String ownNode) throws IOException {
+    /** The modules that could not go on as before. */
+    Map<String, ClusterEffect> of(ClusterConfig next, String ownNode) throws IOException {
         var effects = new TreeMap<String, ClusterEffect>();
         for (String name : modules.configured()) {
             ModuleConfig config = modules.readable(name);

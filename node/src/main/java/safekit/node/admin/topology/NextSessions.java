@@ -43,6 +43,21 @@ final class NextSessions {
         this.off = off;
         ClusterConfig config = content.config();
         change = ClusterChange.of(now.config(), config);
+        requirePossible(now, config);
+        String own = change.next(now.ownNode());
+        before = new NodeSession.Opener(home, now, here, user);
+        next = new NodeSession.Opener(home, now.movedTo(config, own), here, user);
+        boolean same = config.port() == now.config().port() && content.key().equals(now.key());
+        var after = new Cluster(config, own, content.signature(), content.key());
+        applied =
+                same || content.key().bytes() == null
+                        ? null
+                        : new NodeSession.Opener(home, after, here, user);
+    }
+
+    /** Fails unless this node can take the cluster to this configuration in one step. */
+    static void requirePossible(Cluster now, ClusterConfig config) throws CommandFailed {
+        ClusterChange change = ClusterChange.of(now.config(), config);
         String own = change.next(now.ownNode());
         if (own.isEmpty()) {
             throw new CommandFailed(
@@ -60,14 +75,6 @@ final class NextSessions {
                                     + " address, and run safekit -H \"*\" -G; then the rest")
                             .formatted(takeover.node(), takeover.address(), takeover.former()));
         }
-        before = new NodeSession.Opener(home, now, here, user);
-        next = new NodeSession.Opener(home, now.movedTo(config, own), here, user);
-        boolean same = config.port() == now.config().port() && content.key().equals(now.key());
-        var after = new Cluster(config, own, content.signature(), content.key());
-        applied =
-                same || content.key().bytes() == null
-                        ? null
-                        : new NodeSession.Opener(home, after, here, user);
     }
 
     ClusterChange change() {

@@ -19,6 +19,16 @@ public record Heart(
         heartbeats = List.copyOf(heartbeats);
     }
 
+    /** The interval of the fastest heartbeat. */
+    public Duration shortestPulse() {
+        return heartbeats.stream().map(Heartbeat::pulse).min(Duration::compareTo).orElse(pulse);
+    }
+
+    /** How long it takes until all heartbeats have timed out. */
+    public Duration longestTimeout() {
+        return heartbeats.stream().map(Heartbeat::timeout).max(Duration::compareTo).orElse(timeout);
+    }
+
     /** The UDP port of all heartbeats. */
     public int port(int moduleId) {
         return configuredPort == 0 ? ModulePorts.heartbeat(moduleId) : configuredPort;

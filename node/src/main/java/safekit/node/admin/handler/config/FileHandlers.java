@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import safekit.api.Caller;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
+import safekit.api.catalog.DraftOperations;
 import safekit.api.catalog.ModuleFileOperations;
 import safekit.api.config.ArchivePiece;
 import safekit.api.config.FileInfo;
@@ -34,6 +35,9 @@ public record FileHandlers(Home home, Installer installer, DeliveryReceiver deli
 
     public void register(Handlers handlers) {
         handlers.add(ModuleFileOperations.TEMPLATES, _ -> new Templates(home).list());
+        handlers.add(
+                DraftOperations.READ_TEMPLATE,
+                call -> new Templates(home).read(call.get(DraftOperations.TEMPLATE)));
         handlers.addAction(ModuleFileOperations.PACKAGE, this::pack);
         handlers.addStream(ModuleFileOperations.DOWNLOAD, this::download);
         handlers.add(ModuleFileOperations.LIST, call -> new EditableFiles(module(call)).list());
@@ -57,6 +61,9 @@ public record FileHandlers(Home home, Installer installer, DeliveryReceiver deli
         }
         byte[] content =
                 call.has(SOURCE) ? EditableFiles.readLimited(call.path(SOURCE)) : call.get(CONTENT);
+        if (call.caller().isWebUser()) {
+            content = EditableFiles.withUnixLineEnds(call.get(NAME), content);
+        }
         deliveries.beforeLocalChange(call.module());
         return installer.writeFile(
                 call.module(), call.get(NAME), content, call.get(EXPECTED), call);

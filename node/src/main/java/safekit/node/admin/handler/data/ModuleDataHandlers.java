@@ -1,0 +1,95 @@
+package safekit.node.admin.handler.data;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
+import safekit.api.catalog.DraftOperations;
+import safekit.api.config.ModuleData;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.service.Mode;
+import safekit.core.init.DataSummary;
+import safekit.node.admin.health.TimedTasks;
+import safekit.node.admin.install.FreedDirectories;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Handlers;
+import safekit.node.disk.FileCounter;
+import safekit.node.home.ModuleHome;
+import safekit.node.store.TupleFile;
+
+/** Reports what this node has in a mirror's directories, for choosing the first primary. */
+public final class ModuleDataHandlers {
+    private static final Duration COUNTING = Duration.ofSeconds(5);
+
+    /** The counter checks its time after each file, so only a hanging mount takes this long. */
+    private static final Duration HANGING = COUNTING.plusSeconds(3);
+
+    private final Modules modules;
+    private final TimedTasks tasks = new TimedTasks();
+
+    public ModuleDataHandlers(Modules modules) {
+        this.modules = modules;
+    }
+
+    public void register(Handlers handlers) {
+        handlers.add(DraftOperations.MODULE_DATA, this::data);
+    }
+
+    private ModuleData data(Call call) throws IOException, CommandFailed {
+        ModuleHome module = modules.requiredActive(call.module());
+        ModuleConfig config = modules.active(module.name());
+        if (config == null || config.mode() != Mode.MIRROR) {
+            throw new CommandFailed(Code.UNSUPPORTED, module.name() + " is not a mirror");
+        }
+        var counts = new LinkedHashMap<String, TimedTasks.Running<ModuleData.Directory>>();
+        for (Path directory : FreedDirectories.of(config)) {
+            String path = directory.toString();
+            counts.put(path, tasks.start(path, HANGING, () -> count(directory)));
+        }
+        var directories = new ArrayList<ModuleData.Directory>();
+        counts.forEach(
+                (path, count) -> {
+                    try {
+                        directories.add(count.await());
+                    } catch (IOException | TimeoutException failed) {
+                        directories.add(
+                                new ModuleData.Directory(
+                                        path,
+                                        null,
+                                        0,
+                                        0,
+                                        null,
+                                        false,
+                                        String.valueOf(failed.getMessage())));
+                    }
+                });
+        Path tuple = module.tupleSlots();
+        return new ModuleData(
+                Files.exists(tuple) && TupleFile.read(tuple).held() != 0, directories);
+    }
+
+    private static ModuleData.Directory count(Path directory) throws IOException {
+        if (Files.notExists(directory)) {
+            return new ModuleData.Directory(directory.toString(), false, 0, 0, null, true, null);
+        }
+        // This fails on a dead mount, and follows a link, which the counter would take for one
+        // file.
+        DataSummary found = FileCounter.count(List.of(directory.toRealPath()), COUNTING);
+        Long modified = found.files() == 0 ? null : found.newestChange();
+        return new ModuleData.Directory(
+                directory.toString(),
+                true,
+                found.files(),
+                found.bytes(),
+                modified,
+                found.complete(),
+                null);
+    }
+}

@@ -1,0 +1,143 @@
+package safekit.node.admin.handler.draft;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import safekit.api.CommandFailed;
+import safekit.api.catalog.DraftOperations;
+import safekit.api.cluster.ClusterImpact;
+import safekit.api.cluster.NodeAddresses;
+import safekit.api.config.Validation;
+import safekit.core.config.Parsed;
+import safekit.core.config.cluster.ClusterChange;
+import safekit.core.config.cluster.ClusterConfig;
+import safekit.core.config.cluster.ClusterReader;
+import safekit.core.config.module.address.LocalAddress;
+import safekit.core.config.xml.XmlBytes;
+import safekit.node.admin.configure.Services;
+import safekit.node.admin.link.NodeQuery;
+import safekit.node.admin.link.Prober;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.topology.ClusterPreview;
+import safekit.node.cluster.Cluster;
+import safekit.node.cluster.ClusterChecks;
+import safekit.node.cluster.OwnNode;
+import safekit.node.setup.ActiveConfig;
+
+/** Helps to write a cluster.xml: checks a text that need not be saved, and looks at addresses. */
+public record ClusterDraftHandlers(Services services, NodeQuery query) {
+    private static final String FILE = "cluster.xml";
+
+    public void register(Handlers handlers) {
+        handlers.add(
+                DraftOperations.VALIDATE_CLUSTER,
+                call ->
+                        Validation.of(
+                                FILE, ClusterChecks.read(FILE, content(call), false).findings()));
+        handlers.add(DraftOperations.CLUSTER_IMPACT, this::impact);
+        handlers.add(DraftOperations.CLUSTER_IMPACT_HERE, this::impactHere);
+        handlers.add(DraftOperations.ADDRESSES, _ -> addresses());
+        handlers.add(
+                DraftOperations.PROBE,
+                call ->
+                        Prober.probe(
+                                call.get(DraftOperations.ADDRESS),
+                                call.text(DraftOperations.CODE),
+                                services.cluster().current()));
+    }
+
+    private byte[] content(Call call) throws IOException, CommandFailed {
+        return Drafts.content(call, services.home().cluster().resolve(FILE));
+    }
+
+    private ClusterImpact impact(Call call) throws IOException, CommandFailed {
+        byte[] content = content(call);
+        Parsed<ClusterConfig> parsed = ClusterChecks.read(FILE, content, true);
+        Validation validation = Validation.of(FILE, parsed.findings());
+        Cluster now = services.cluster().current();
+        if (now == null || !parsed.isUsable()) {
+            var added = new ArrayList<String>();
+            if (parsed.isUsable()) {
+                added.addAll(parsed.usable().nodes());
+                added.remove(ClusterChecks.ownNode(parsed.usable()));
+            }
+            return new ClusterImpact(
+                    validation, null, false, added, Map.of(), List.of(), List.of());
+        }
+        var question =
+                DraftOperations.CLUSTER_IMPACT_HERE
+                        .arguments()
+                        .with(DraftOperations.CONTENT, content);
+        var answers =
+                now.config().nodes().stream()
+                        .map(
+                                node ->
+                                        new Drafts(query)
+                                                .ask(
+                                                        node,
+                                                        question,
+                                                        call,
+                                                        ClusterImpact.Node::unknown))
+                        .toList();
+        ClusterChange change = ClusterChange.of(now.config(), parsed.usable());
+        var renamed = new TreeMap<String, String>();
+        change.staying()
+                .forEach(
+                        (name, former) -> {
+                            if (!name.equals(former)) {
+                                renamed.put(former, name);
+                            }
+                        });
+        var applied = services.cluster().confinfo();
+        return new ClusterImpact(
+                validation,
+                ClusterPreview.refusal(now, parsed.usable()),
+                applied != null && applied.locked(),
+                change.coming(),
+                renamed,
+                change.leaving(),
+                answers.stream().map(CompletableFuture::join).toList());
+    }
+
+    /** A failure is part of the result, so that the asking node can show it. */
+    private ClusterImpact.Node impactHere(Call call) throws CommandFailed {
+        Cluster now = services.cluster().required();
+        String text = XmlBytes.decode(FILE, call.get(DraftOperations.CONTENT)).value();
+        Parsed<ClusterConfig> next = ClusterReader.read(FILE, text == null ? "" : text);
+        if (!next.isUsable()) {
+            return ClusterImpact.Node.unknown(
+                    now.ownNode(), true, "this node's version of SafeKit finds errors in " + FILE);
+        }
+        try {
+            return ClusterPreview.here(
+                    services.home(),
+                    services.modules(),
+                    services.supervisor().running(),
+                    now,
+                    next.usable());
+        } catch (IOException failed) {
+            return ClusterImpact.Node.unknown(
+                    now.ownNode(), true, String.valueOf(failed.getMessage()));
+        }
+    }
+
+    private NodeAddresses addresses() throws IOException {
+        var addresses = new ArrayList<NodeAddresses.Address>();
+        for (LocalAddress own : ActiveConfig.ownAddresses()) {
+            InetAddress address = InetAddress.getByName(own.address().toString());
+            if (!address.isLoopbackAddress() && !address.isLinkLocalAddress()) {
+                addresses.add(
+                        new NodeAddresses.Address(
+                                own.interfaceName(), own.address().toString(), own.prefixLength()));
+            }
+        }
+        Cluster cluster = services.cluster().current();
+        return new NodeAddresses(
+                OwnNode.shortName(), cluster == null ? null : cluster.ownNode(), addresses);
+    }
+}

@@ -1,0 +1,228 @@
+package safekit.node.admin.handler.draft;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.catalog.DraftOperations;
+import safekit.api.config.ConfigFinding;
+import safekit.api.config.ModuleImpact;
+import safekit.api.config.ModuleImpact.Effect;
+import safekit.api.config.Validation;
+import safekit.api.config.Vocabularies;
+import safekit.core.base.DisplayState;
+import safekit.core.base.ModuleState;
+import safekit.core.base.Substate;
+import safekit.core.config.ConfigVocabulary;
+import safekit.core.config.Finding;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.ModuleContext;
+import safekit.core.config.module.PairChanges;
+import safekit.core.config.module.StaticChange;
+import safekit.core.config.module.StaticChanges;
+import safekit.core.config.module.UndefinedVariables;
+import safekit.node.admin.configure.Services;
+import safekit.node.admin.install.CheckedConfiguration;
+import safekit.node.admin.install.Configuration;
+import safekit.node.admin.install.Delivery;
+import safekit.node.admin.install.EditableFiles;
+import safekit.node.admin.install.ModuleContexts;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.link.NodeNames;
+import safekit.node.admin.link.NodeQuery;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.supervision.ModuleStates;
+import safekit.node.admin.supervision.RunningModule;
+import safekit.node.cluster.Cluster;
+import safekit.node.home.ModuleHome;
+import safekit.node.setup.KeptPair;
+import safekit.node.store.UserSetting;
+
+/**
+ * Checks a userconfig.xml that need not be saved, and predicts what applying it would interrupt.
+ */
+public record ModuleDraftHandlers(Services services, ModuleStates states, NodeQuery query) {
+    private static final String FILE = "userconfig.xml";
+
+    public void register(Handlers handlers) {
+        handlers.add(
+                DraftOperations.VALIDATE_MODULE,
+                call -> validation(call, check(call, content(call))));
+        handlers.add(DraftOperations.MODULE_IMPACT, this::impact);
+        handlers.add(DraftOperations.MODULE_IMPACT_HERE, this::impactOfOtherNode);
+        handlers.add(
+                DraftOperations.VOCABULARY,
+                _ -> new Vocabularies(ConfigVocabulary.userconfig(), ConfigVocabulary.cluster()));
+    }
+
+    private byte[] content(Call call) throws IOException, CommandFailed {
+        return Drafts.content(call, services.modules().required(call.module()).userconfig());
+    }
+
+    private CheckedConfiguration check(Call call, byte[] content)
+            throws IOException, CommandFailed {
+        ModuleHome module = services.modules().required(call.module());
+        return check(call, content, services.modules().id(module), module.current().resolve("bin"));
+    }
+
+    private CheckedConfiguration check(Call call, byte[] content, int id, @Nullable Path scripts)
+            throws IOException, CommandFailed {
+        Cluster cluster = services.cluster().required();
+        ModuleContext context =
+                ModuleContexts.of(
+                        services.home(),
+                        services.modules(),
+                        call.module(),
+                        id,
+                        cluster.config(),
+                        cluster.ownNode());
+        return CheckedConfiguration.draft(
+                services.home(), context, FILE, content, scripts, call.environment());
+    }
+
+    private static Validation validation(Call call, CheckedConfiguration checked) {
+        List<Finding> findings = checked.findings();
+        return Validation.of(
+                FILE, call.caller().isWebUser() ? UndefinedVariables.asErrors(findings) : findings);
+    }
+
+    private ModuleImpact impact(Call call) throws IOException, CommandFailed {
+        byte[] content = content(call);
+        CheckedConfiguration checked = check(call, content);
+        Validation validation = validation(call, checked);
+        ModuleConfig next = checked.usable();
+        if (next == null || !validation.valid()) {
+            return new ModuleImpact(validation, List.of());
+        }
+        ModuleHome module = services.modules().required(call.module());
+        String key = Configuration.keySignature(module.current());
+        // Another node's unapplied edits are no obstacle if they equal the delivered files, which
+        // never include the key.
+        boolean asSaved =
+                key.isEmpty()
+                        && Arrays.equals(content, EditableFiles.readLimited(module.userconfig()));
+        var question =
+                DraftOperations.MODULE_IMPACT_HERE
+                        .arguments()
+                        .with(Common.MODULE, module.name())
+                        .with(DraftOperations.CONTENT, content)
+                        .with(DraftOperations.MODULE_ID, services.modules().id(module))
+                        .with(DraftOperations.KEY_SIGNATURE, key)
+                        .with(
+                                DraftOperations.SIGNATURE,
+                                asSaved ? new Delivery(services.modules(), module).edited() : null);
+        String own = services.cluster().required().ownNode();
+        var answers = new ArrayList<CompletableFuture<ModuleImpact.Node>>();
+        for (String node : nodes(call, module)) {
+            answers.add(
+                    node.equals(own)
+                            ? CompletableFuture.completedFuture(here(module, next, key, List.of()))
+                            : new Drafts(query)
+                                    .ask(node, question, call, ModuleImpact.Node::unknown));
+        }
+        return new ModuleImpact(validation, answers.stream().map(CompletableFuture::join).toList());
+    }
+
+    private List<String> nodes(Call call, ModuleHome module) throws IOException, CommandFailed {
+        String named = call.has(Common.NODES) ? call.get(Common.NODES) : "*";
+        List<String> pair = KeptPair.read(module).nodes();
+        return named.equals("*") && !pair.isEmpty()
+                ? pair
+                : NodeNames.parse(named, services.cluster().required().config());
+    }
+
+    /** A failure is part of the result, so that the asking node can show it. */
+    private ModuleImpact.Node impactOfOtherNode(Call call) throws CommandFailed {
+        ModuleHome module = services.home().module(Modules.valid(call.module()));
+        Modules modules = services.modules();
+        try {
+            boolean configured = modules.isConfigured(module.name());
+            int id = configured ? modules.id(module) : call.get(DraftOperations.MODULE_ID);
+            // The scripts come with the configuration, so those of this node do not count.
+            CheckedConfiguration checked = check(call, call.get(DraftOperations.CONTENT), id, null);
+            List<ConfigFinding> findings = ConfigFinding.of(checked.findings());
+            ModuleConfig next = checked.usable();
+            if (next == null) {
+                return refused(module, "the configuration has errors on this node", findings);
+            }
+            try {
+                if (configured) {
+                    new Delivery(modules, module)
+                            .refuseEdited(call.text(DraftOperations.SIGNATURE));
+                }
+            } catch (CommandFailed edited) {
+                return refused(module, edited.sentence(), findings);
+            }
+            return here(module, next, call.text(DraftOperations.KEY_SIGNATURE), findings);
+        } catch (IOException failed) {
+            return ModuleImpact.Node.unknown(
+                    services.cluster().required().ownNode(),
+                    true,
+                    String.valueOf(failed.getMessage()));
+        }
+    }
+
+    private ModuleImpact.Node refused(ModuleHome module, String why, List<ConfigFinding> findings)
+            throws IOException, CommandFailed {
+        return node(module, new Verdict(Effect.REFUSED, List.of(why)), List.of(), findings);
+    }
+
+    private record Verdict(Effect effect, List<String> reasons) {}
+
+    private ModuleImpact.Node here(
+            ModuleHome module, ModuleConfig next, String key, List<ConfigFinding> findings)
+            throws IOException, CommandFailed {
+        ModuleConfig before = services.modules().readable(module.name());
+        if (before == null || !services.supervisor().runs(module.name())) {
+            Effect effect =
+                    services.modules().isConfigured(module.name()) ? Effect.STOPPED : Effect.NEW;
+            return node(module, new Verdict(effect, List.of()), List.of(), findings);
+        }
+        boolean keyChanges = !key.equals(Configuration.keySignature(module.active()));
+        List<String> live =
+                StaticChanges.live(before, next).stream().map(StaticChange::sentence).toList();
+        return node(
+                module,
+                whileRunning(states.of(module.name()), before, next, keyChanges),
+                live,
+                findings);
+    }
+
+    private static Verdict whileRunning(
+            DisplayState state, ModuleConfig before, ModuleConfig next, boolean keyChanges) {
+        List<String> reasons = RunningModule.reasonsToStop(before, next, keyChanges);
+        if (!reasons.isEmpty()) {
+            return new Verdict(Effect.NEEDS_STOP, reasons);
+        }
+        boolean paired = state.state() == ModuleState.PRIM || state.state() == ModuleState.SECOND;
+        if (paired && before.heart() != null && next.heart() != null) {
+            reasons = PairChanges.between(before.heart(), next.heart(), keyChanges);
+        }
+        if (!reasons.isEmpty()) {
+            return new Verdict(Effect.NEEDS_SECONDARY_STOP, reasons);
+        }
+        return new Verdict(
+                state.substate() == Substate.Transient ? Effect.BUSY : Effect.LIVE, List.of());
+    }
+
+    private ModuleImpact.Node node(
+            ModuleHome module, Verdict verdict, List<String> live, List<ConfigFinding> findings)
+            throws IOException, CommandFailed {
+        String name = module.name();
+        return new ModuleImpact.Node(
+                services.cluster().required().ownNode(),
+                true,
+                services.modules().isConfigured(name) ? states.of(name).toString() : null,
+                verdict.effect(),
+                verdict.reasons(),
+                live,
+                UserSetting.toReset(module),
+                findings);
+    }
+}

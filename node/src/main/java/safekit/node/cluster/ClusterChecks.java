@@ -1,0 +1,110 @@
+package safekit.node.cluster;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
+import safekit.core.config.Finding;
+import safekit.core.config.Findings;
+import safekit.core.config.Parsed;
+import safekit.core.config.Severity;
+import safekit.core.config.cluster.ClusterConfig;
+import safekit.core.config.cluster.ClusterReader;
+import safekit.core.config.cluster.Lan;
+import safekit.core.config.cluster.Node;
+import safekit.core.config.module.address.LocalAddress;
+import safekit.core.config.xml.XmlBytes;
+
+/** Checks a cluster.xml against this machine: its addresses, and the names that it can resolve. */
+public final class ClusterChecks {
+    private ClusterChecks() {}
+
+    /**
+     * Reads a text that need not be saved, with all findings.
+     *
+     * @param lookUpNames if false, a text with host names is only checked in itself
+     */
+    public static Parsed<ClusterConfig> read(String file, byte[] content, boolean lookUpNames)
+            throws IOException {
+        Parsed<String> text = XmlBytes.decode(file, content);
+        var findings = new ArrayList<>(text.findings());
+        if (!text.isUsable()) {
+            return new Parsed<>(null, findings);
+        }
+        Parsed<ClusterConfig> parsed = ClusterReader.read(file, text.usable());
+        findings.addAll(parsed.findings());
+        if (parsed.isUsable() && (lookUpNames || !hasNames(parsed.usable()))) {
+            ClusterConfig config = parsed.usable();
+            findings.addAll(Loopback.check(file, config));
+            findings.addAll(unresolved(file, config));
+            try {
+                String _ = ownNode(config);
+            } catch (CommandFailed notOne) {
+                findings.add(
+                        new Finding(
+                                Severity.ERROR,
+                                file,
+                                config.source().at(),
+                                notOne.sentence(),
+                                "",
+                                "give exactly one node an address of this machine"));
+            }
+        }
+        return new Parsed<>(parsed.value(), findings);
+    }
+
+    private static boolean hasNames(ClusterConfig config) {
+        return config.lans().stream()
+                .flatMap(lan -> lan.nodes().stream())
+                .anyMatch(node -> node.address().isName());
+    }
+
+    /** The name of this machine in that cluster. */
+    public static String ownNode(ClusterConfig config) throws IOException, CommandFailed {
+        List<LocalAddress> addresses = OwnNode.localAddresses();
+        Set<String> names = OwnNode.candidates(config, addresses);
+        if (names.size() != 1) {
+            throw new CommandFailed(
+                    Code.INVALID_CONFIGURATION,
+                    names.isEmpty()
+                            ? "no node of the cluster has an address of this machine that is up: the"
+                                    + " cluster has "
+                                    + addressesOf(config)
+                                    + "; this machine has "
+                                    + addresses.stream()
+                                            .map(each -> each.address().toString())
+                                            .collect(Collectors.joining(", "))
+                            : "several nodes of the cluster have an address of this machine: "
+                                    + String.join(", ", names));
+        }
+        return names.iterator().next();
+    }
+
+    private static String addressesOf(ClusterConfig config) {
+        return config.lans().stream()
+                .flatMap(lan -> lan.nodes().stream())
+                .map(node -> node.name() + " " + node.ownAddress().host())
+                .distinct()
+                .collect(Collectors.joining(", "));
+    }
+
+    static List<Finding> unresolved(String name, ClusterConfig config) {
+        var findings = new Findings(name);
+        for (Lan lan : config.lans()) {
+            for (Node node : lan.nodes()) {
+                if (OwnNode.resolve(node.address()) == null) {
+                    findings.warning(
+                            node.source().of("addr"),
+                            "%s cannot be resolved now".formatted(node.address().host()),
+                            "this node does not speak with '%s' in the lan '%s' before it can"
+                                    .formatted(node.name(), lan.name()),
+                            "IP addresses do not depend on other servers");
+                }
+            }
+        }
+        return findings.inReadingOrder();
+    }
+}
