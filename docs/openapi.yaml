@@ -3825,6 +3825,292 @@ paths:
                 type: string
         default:
           $ref: '#/components/responses/Problem'
+  /modules/{module}/config/validate:
+    post:
+      operationId: postModuleConfigValidate
+      tags:
+      - modules
+      summary: List the errors and warnings of a userconfig.xml
+      description: Unlike confcheck, it runs no script and does not try the load-balancing rules in the kernel. The exit code is 1 if there is an error.
+      x-role: Admin
+      x-operation: module validate
+      x-command: safekit module validate -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                content:
+                  type: string
+                  contentEncoding: base64
+                  description: The text to check instead of the edited file, at most 512 KiB
+              additionalProperties: false
+            example: {}
+          application/octet-stream: {}
+        description: If the body is the file itself, put the rest in the query.
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Validation'
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/config/impact:
+    post:
+      operationId: postModuleConfigImpact
+      tags:
+      - modules
+      summary: Show what applying a module's configuration would interrupt
+      description: It asks the two nodes of a mirror, or else all nodes; -H names others. The exit code is 1 if the configuration has an error on this node.
+      x-role: Admin
+      x-operation: module impact
+      x-command: safekit -H "*" module impact -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                content:
+                  type: string
+                  contentEncoding: base64
+                  description: The text to check instead of the edited file, at most 512 KiB
+                nodes:
+                  type: string
+                  default: '*'
+                  description: The nodes, separated by commas, or * for all
+              additionalProperties: false
+            example: {}
+          application/octet-stream: {}
+        description: If the body is the file itself, put the rest in the query.
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ModuleImpact'
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/data:
+    get:
+      operationId: getModuleData
+      tags:
+      - modules
+      summary: Count the files in a mirror's replicated directories
+      description: Counting ends after 5 seconds, and the answer says if it is incomplete.
+      x-role: Control
+      x-operation: module data
+      x-command: safekit module data -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ModuleData'
+        default:
+          $ref: '#/components/responses/Problem'
+  /vocabulary:
+    get:
+      operationId: getVocabulary
+      tags:
+      - modules
+      summary: List the elements and attributes of userconfig.xml and cluster.xml
+      x-role: Monitor
+      x-operation: module vocabulary
+      x-command: safekit module vocabulary
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Vocabularies'
+        default:
+          $ref: '#/components/responses/Problem'
+  /templates/download:
+    get:
+      operationId: getTemplatesDownload
+      tags:
+      - modules
+      summary: Write a template or backup to standard output
+      description: The file may have up to 512 KiB.
+      x-role: Admin
+      x-operation: module template
+      x-command: safekit module template NAME
+      parameters:
+      - name: template
+        in: query
+        required: true
+        example: generic/mirror.safe
+        description: A name from module templates
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/FileContent'
+            application/octet-stream: {}
+        default:
+          $ref: '#/components/responses/Problem'
+  /cluster/config/validate:
+    post:
+      operationId: postClusterConfigValidate
+      tags:
+      - cluster
+      summary: List the errors and warnings of a cluster.xml
+      description: It looks up no host names. The exit code is 1 if there is an error.
+      x-role: Admin
+      x-operation: cluster validate
+      x-command: safekit cluster validate
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                content:
+                  type: string
+                  contentEncoding: base64
+                  description: The text to check instead of the edited file, at most 512 KiB
+              additionalProperties: false
+            example: {}
+          application/octet-stream: {}
+        description: If the body is the file itself, put the rest in the query.
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Validation'
+        default:
+          $ref: '#/components/responses/Problem'
+  /cluster/config/impact:
+    post:
+      operationId: postClusterConfigImpact
+      tags:
+      - cluster
+      summary: Show what applying a cluster.xml would do to nodes and modules
+      description: The exit code is 1 if the file has an error.
+      x-role: Admin
+      x-operation: cluster impact
+      x-command: safekit cluster impact
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                content:
+                  type: string
+                  contentEncoding: base64
+                  description: The text to check instead of the edited file, at most 512 KiB
+              additionalProperties: false
+            example: {}
+          application/octet-stream: {}
+        description: If the body is the file itself, put the rest in the query.
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ClusterImpact'
+        default:
+          $ref: '#/components/responses/Problem'
+  /cluster/addresses:
+    get:
+      operationId: getClusterAddresses
+      tags:
+      - cluster
+      summary: Show the host name and IP addresses of this node
+      x-role: Admin
+      x-operation: cluster addresses
+      x-command: safekit cluster addresses
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/NodeAddresses'
+        default:
+          $ref: '#/components/responses/Problem'
+  /cluster/probe:
+    post:
+      operationId: postClusterProbe
+      tags:
+      - cluster
+      summary: Find out whether a safeadmin answers at an address
+      description: A node that is in no cluster answers only after cluster invite.
+      x-role: Admin
+      x-operation: cluster probe
+      x-command: safekit cluster probe address
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                address:
+                  type: string
+                  description: An IP address or a host name
+                  examples:
+                  - 192.0.2.12
+                code:
+                  type: string
+                  description: The code that cluster invite shows there; it stays valid
+              required:
+              - address
+              additionalProperties: false
+            example:
+              address: 192.0.2.12
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/NodeProbe'
+        default:
+          $ref: '#/components/responses/Problem'
   /cluster/invite:
     post:
       operationId: postClusterInvite
@@ -6260,6 +6546,80 @@ components:
             type: string
       required:
       - warnings
+    ClusterImpact:
+      type: object
+      properties:
+        validation:
+          $ref: '#/components/schemas/Validation'
+        refusal:
+          $ref: '#/components/schemas/Problem'
+        locked:
+          type: boolean
+        added:
+          type: array
+          items:
+            type: string
+        renamed:
+          type: object
+          additionalProperties:
+            type: string
+        removed:
+          type: array
+          items:
+            type: string
+        nodes:
+          type: array
+          items:
+            $ref: '#/components/schemas/ClusterImpactNode'
+      required:
+      - validation
+      - locked
+      - added
+      - renamed
+      - removed
+      - nodes
+    ClusterImpactAffectedModule:
+      type: object
+      properties:
+        module:
+          type: string
+        running:
+          type: boolean
+        effect:
+          type: string
+          enum:
+          - GOES_ON
+          - STAYS_BEHIND
+          - STOPS
+        why:
+          type: string
+      required:
+      - module
+      - running
+      - effect
+      - why
+    ClusterImpactNode:
+      type: object
+      properties:
+        node:
+          type: string
+        reachable:
+          type: boolean
+        error:
+          type: string
+        modules:
+          type: array
+          items:
+            $ref: '#/components/schemas/ClusterImpactAffectedModule'
+        warnings:
+          type: array
+          items:
+            type: string
+      required:
+      - node
+      - reachable
+      - modules
+      - warnings
     ClusterModules:
       type: object
       properties:
@@ -6537,6 +6897,34 @@ components:
       required:
       - changed
       - diff
+    ConfigFinding:
+      type: object
+      properties:
+        severity:
+          type: string
+          enum:
+          - ERROR
+          - WARNING
+          - NOTICE
+        line:
+          type: integer
+          format: int32
+        column:
+          type: integer
+          format: int32
+        what:
+          type: string
+        why:
+          type: string
+        correction:
+          type: string
+      required:
+      - severity
+      - line
+      - column
+      - what
+      - why
+      - correction
     ConfigHistory:
       type: object
       properties:
@@ -6575,9 +6963,56 @@ components:
         date:
           type: integer
           format: int64
+        ownKey:
+          type: boolean
       required:
       - signature
       - date
+    ConfigVocabularyAttribute:
+      type: object
+      properties:
+        name:
+          type: string
+        expected:
+          type: string
+        values:
+          type: array
+          items:
+            type: string
+        required:
+          type: boolean
+        defaultValue:
+          type: string
+        live:
+          type: boolean
+        description:
+          type: string
+      required:
+      - name
+      - expected
+      - values
+      - required
+      - description
+    ConfigVocabularyElement:
+      type: object
+      properties:
+        path:
+          type: string
+        children:
+          type: array
+          items:
+            type: string
+        attributes:
+          type: array
+          items:
+            $ref: '#/components/schemas/ConfigVocabularyAttribute'
+        description:
+          type: string
+      required:
+      - path
+      - children
+      - attributes
+      - description
     Done:
       type: object
       properties: {}
@@ -7220,6 +7655,43 @@ components:
       required:
       - labels
       - value
+    ModuleData:
+      type: object
+      properties:
+        hasRun:
+          type: boolean
+        directories:
+          type: array
+          items:
+            $ref: '#/components/schemas/ModuleDataDirectory'
+      required:
+      - hasRun
+      - directories
+    ModuleDataDirectory:
+      type: object
+      properties:
+        path:
+          type: string
+        exists:
+          type: boolean
+        files:
+          type: integer
+          format: int64
+        bytes:
+          type: integer
+          format: int64
+        modified:
+          type: integer
+          format: int64
+        complete:
+          type: boolean
+        error:
+          type: string
+      required:
+      - path
+      - files
+      - bytes
+      - complete
     ModuleIdList:
       type: object
       properties:
@@ -7240,6 +7712,62 @@ components:
       required:
       - name
       - id
+    ModuleImpact:
+      type: object
+      properties:
+        validation:
+          $ref: '#/components/schemas/Validation'
+        nodes:
+          type: array
+          items:
+            $ref: '#/components/schemas/ModuleImpactNode'
+      required:
+      - validation
+      - nodes
+    ModuleImpactNode:
+      type: object
+      properties:
+        node:
+          type: string
+        reachable:
+          type: boolean
+        state:
+          type: string
+        effect:
+          type: string
+          enum:
+          - NEW
+          - STOPPED
+          - LIVE
+          - NEEDS_SECONDARY_STOP
+          - NEEDS_STOP
+          - BUSY
+          - REFUSED
+          - UNKNOWN
+        reasons:
+          type: array
+          items:
+            type: string
+        liveChanges:
+          type: array
+          items:
+            type: string
+        resetSwitches:
+          type: array
+          items:
+            type: string
+        findings:
+          type: array
+          items:
+            $ref: '#/components/schemas/ConfigFinding'
+      required:
+      - node
+      - reachable
+      - effect
+      - reasons
+      - liveChanges
+      - resetSwitches
+      - findings
     ModuleNames:
       type: object
       properties:
@@ -7302,6 +7830,34 @@ components:
       - name
       - role
       - token
+    NodeAddresses:
+      type: object
+      properties:
+        hostName:
+          type: string
+        node:
+          type: string
+        addresses:
+          type: array
+          items:
+            $ref: '#/components/schemas/NodeAddressesAddress'
+      required:
+      - hostName
+      - addresses
+    NodeAddressesAddress:
+      type: object
+      properties:
+        interfaceName:
+          type: string
+        address:
+          type: string
+        prefixLength:
+          type: integer
+          format: int32
+      required:
+      - interfaceName
+      - address
+      - prefixLength
     NodeMetrics:
       type: object
       properties:
@@ -7311,6 +7867,31 @@ components:
             $ref: '#/components/schemas/MetricFamily'
       required:
       - metrics
+    NodeProbe:
+      type: object
+      properties:
+        outcome:
+          type: string
+          enum:
+          - MEMBER
+          - INVITED
+          - SAFEADMIN
+          - INCOMPATIBLE
+          - NOT_LISTENING
+          - UNREACHABLE
+          - UNKNOWN_HOST
+        message:
+          type: string
+        hostName:
+          type: string
+        addresses:
+          type: array
+          items:
+            type: string
+      required:
+      - outcome
+      - message
+      - addresses
     Ports:
       type: object
       properties:
@@ -7918,6 +8499,10 @@ components:
           type: boolean
         error:
           type: string
+        category:
+          type: string
+        description:
+          type: string
       required:
       - name
       - backup
@@ -8013,6 +8598,21 @@ components:
       required:
       - name
       - hasPassword
+    Validation:
+      type: object
+      properties:
+        file:
+          type: string
+        valid:
+          type: boolean
+        findings:
+          type: array
+          items:
+            $ref: '#/components/schemas/ConfigFinding'
+      required:
+      - file
+      - valid
+      - findings
     VerificationReport:
       type: object
       properties:
@@ -8055,6 +8655,20 @@ components:
       - os
       - version
       - license
+    Vocabularies:
+      type: object
+      properties:
+        userconfig:
+          type: array
+          items:
+            $ref: '#/components/schemas/ConfigVocabularyElement'
+        cluster:
+          type: array
+          items:
+            $ref: '#/components/schemas/ConfigVocabularyElement'
+      required:
+      - userconfig
+      - cluster
     WebBootSetting:
       type: object
       properties:
