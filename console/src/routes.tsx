@@ -14,7 +14,10 @@ export const routes: RouteObject[] = [
 
       // ROUTES cluster
 
-      // ROUTES modules
+      {
+        path: 'configuration/modules',
+        lazy: { Component: async () => (await import('./modules/ModulesPage')).ModulesPage },
+      },
 
       // ROUTES wizard
 

@@ -26,6 +26,7 @@ interface Props {
   /** A name that the user must type first. Only for actions that can lose data. */
   typeToConfirm?: string;
   isDisabled?: boolean;
+  isWide?: boolean;
   /** The dialog closes when this succeeds, and shows the error when it fails. */
   run: () => Promise<unknown>;
   onClose: () => void;
@@ -41,7 +42,12 @@ export function ConfirmDialog(props: Props) {
   const isConfirmed = typeToConfirm === undefined || typed.trim() === typeToConfirm;
   const isDisabled = props.isDisabled || action.isPending || !isConfirmed;
   return (
-    <Modal isOpen variant="small" onClose={onClose} aria-labelledby={`${id}-title`}>
+    <Modal
+      isOpen
+      variant={props.isWide ? 'medium' : 'small'}
+      onClose={onClose}
+      aria-labelledby={`${id}-title`}
+    >
       <ModalHeader
         title={props.title}
         labelId={`${id}-title`}

@@ -1,0 +1,95 @@
+import {
+  Alert,
+  Button,
+  EmptyState,
+  EmptyStateBody,
+  PageSection,
+  Stack,
+  Tab,
+  Tabs,
+  TabTitleText,
+} from '@patternfly/react-core';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Link, useSearchParams } from 'react-router';
+import type { Schema } from '../api/types';
+import { NodeResults, type Report } from '../cluster/NodeResults';
+import { useStatus } from '../live/hooks';
+import { Loaded } from '../ui/Loaded';
+import { PageHeader } from '../ui/PageHeader';
+import { ModuleCard } from './ModuleCard';
+import { Templates } from './Templates';
+import { refreshModules, useInstalled } from './useInstalled';
+
+export function ModulesPage() {
+  const { t } = useTranslation('modules');
+  const status = useStatus();
+  return (
+    <>
+      <PageHeader title={t('title')} description={t('description')} help="userconfig" />
+      <PageSection>
+        <Loaded query={status}>{(data) => <Modules status={data} />}</Loaded>
+      </PageSection>
+    </>
+  );
+}
+
+function Modules({ status }: { status: Schema<'ClusterStatus'> }) {
+  const { t } = useTranslation('modules');
+  const [search, setSearch] = useSearchParams();
+  const [report, setReport] = useState<Report>();
+  const nodes = useInstalled(status);
+  const here = nodes.find(({ node }) => node === status.node);
+  const installed = nodes.flatMap(({ modules = [] }) => modules);
+  const names = [...new Set([...installed, ...status.modules].map(({ module }) => module))].sort();
+  const tab = search.get('tab') === 'new' ? 'new' : search.has('tab') ? 'installed' : undefined;
+  const shown = tab ?? (names.length > 0 ? 'installed' : 'new');
+  const select = (key: string | number) => setSearch({ tab: String(key) }, { replace: true });
+  const query = {
+    data: here?.modules,
+    error: here?.error ? new Error(here.error) : null,
+    refetch: () => refreshModules(),
+  };
+  return (
+    <Stack hasGutter>
+      {!status.node && (
+        <Alert variant="info" isInline component="p" title={t('noCluster')}>
+          <Link to="/configuration/cluster/config">{t('configureCluster')}</Link>
+        </Alert>
+      )}
+      {report && <NodeResults report={report} onClose={() => setReport(undefined)} />}
+      <Loaded query={query}>
+        {() => (
+          <Tabs activeKey={shown} onSelect={(_, key) => select(key)} mountOnEnter unmountOnExit>
+            <Tab eventKey="installed" title={<TabTitleText>{t('installed')}</TabTitleText>}>
+              <Stack hasGutter>
+                {names.map((module) => (
+                  <ModuleCard
+                    key={module}
+                    module={module}
+                    nodes={nodes}
+                    connected={status.node}
+                    onDone={(done) => {
+                      setReport(done);
+                      void refreshModules();
+                    }}
+                  />
+                ))}
+                {names.length === 0 && (
+                  <EmptyState titleText={t('empty')} headingLevel="h2">
+                    <EmptyStateBody>
+                      <Button onClick={() => select('new')}>{t('chooseTemplate')}</Button>
+                    </EmptyStateBody>
+                  </EmptyState>
+                )}
+              </Stack>
+            </Tab>
+            <Tab eventKey="new" title={<TabTitleText>{t('new')}</TabTitleText>}>
+              <Templates nodes={nodes} connected={status.node} />
+            </Tab>
+          </Tabs>
+        )}
+      </Loaded>
+    </Stack>
+  );
+}

@@ -1,0 +1,93 @@
+import { Button, Flex, Label, Modal, ModalBody, ModalHeader } from '@patternfly/react-core';
+import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
+import { useState } from 'react';
+import { Trans, useTranslation } from 'react-i18next';
+import { useInstance } from '../live/hooks';
+import { StateLabel } from '../ui/StateLabel';
+import { sentence } from '../ui/text';
+import { Time } from '../ui/Time';
+import { ConfigDiff } from './ConfigDiff';
+import { configOn, hasUnappliedEdits, type NodeModules } from './installed';
+
+/** When each node has applied a module, and whether it has newer files. */
+export function NodeTable({ module, nodes }: { module: string; nodes: NodeModules[] }) {
+  const { t } = useTranslation('modules');
+  return (
+    <Table variant="compact" aria-label={t('table.label', { module })}>
+      <Thead>
+        <Tr>
+          <Th width={20}>{t('table.node')}</Th>
+          <Th width={25}>{t('table.state')}</Th>
+          <Th>{t('table.configuration')}</Th>
+        </Tr>
+      </Thead>
+      <Tbody>
+        {nodes.map((node) => (
+          <NodeRow key={node.node} module={module} node={node} />
+        ))}
+      </Tbody>
+    </Table>
+  );
+}
+
+function NodeRow({ module, node }: { module: string; node: NodeModules }) {
+  const { t } = useTranslation(['modules', 'cluster']);
+  const instance = useInstance(node.node, module);
+  return (
+    <Tr>
+      <Td dataLabel={t('table.node')}>{node.node || t('cluster:thisNode')}</Td>
+      <Td dataLabel={t('table.state')}>
+        <div>
+          {instance ? <StateLabel state={instance.state} isStale={!node.isReachable} /> : '–'}
+        </div>
+      </Td>
+      <Td dataLabel={t('table.configuration')}>
+        <div>
+          <Configuration module={module} node={node} />
+        </div>
+      </Td>
+    </Tr>
+  );
+}
+
+function Configuration({ module, node }: { module: string; node: NodeModules }) {
+  const { t } = useTranslation(['modules', 'cluster', 'common']);
+  const [showsDiff, setShowsDiff] = useState(false);
+  const config = configOn(node, module);
+  const error = node.error ?? config?.error;
+  if (!node.isReachable) return <Label status="danger">{t('cluster:unreachable')}</Label>;
+  if (error) return sentence(error);
+  if (!node.modules) return t('common:loading');
+  if (!config?.info) return <span className="sk-subtle">{t('notInstalled')}</span>;
+  const { active, current } = config.info;
+  const title = t('unappliedTitle', { module, node: node.node || t('cluster:thisNode') });
+  const dated = (key: 'cluster:appliedOn' | 'savedOn', seconds: number) => (
+    <span>
+      <Trans t={t} i18nKey={key} components={{ date: <Time at={seconds * 1000} /> }} />
+    </span>
+  );
+  return (
+    <Flex direction={{ default: 'column' }} gap={{ default: 'gapXs' }}>
+      {active && dated('cluster:appliedOn', active.date)}
+      {hasUnappliedEdits(config.info) && (
+        <Flex gap={{ default: 'gapSm' }} alignItems={{ default: 'alignItemsCenter' }}>
+          <Label status="warning">{t('notApplied')}</Label>
+          {dated('savedOn', current.date)}
+          {active && (
+            <Button variant="link" isInline onClick={() => setShowsDiff(true)}>
+              {t('showChanges')}
+            </Button>
+          )}
+        </Flex>
+      )}
+      {showsDiff && (
+        <Modal isOpen variant="medium" aria-label={title} onClose={() => setShowsDiff(false)}>
+          <ModalHeader title={title} />
+          <ModalBody>
+            <ConfigDiff module={module} node={node.node} />
+          </ModalBody>
+        </Modal>
+      )}
+    </Flex>
+  );
+}

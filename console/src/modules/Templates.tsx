@@ -1,0 +1,113 @@
+import {
+  Button,
+  Card,
+  CardBody,
+  CardFooter,
+  CardTitle,
+  Flex,
+  Gallery,
+  Label,
+  Stack,
+  Title,
+} from '@patternfly/react-core';
+import DownloadIcon from '@patternfly/react-icons/dist/esm/icons/download-icon';
+import UploadIcon from '@patternfly/react-icons/dist/esm/icons/upload-icon';
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { api, result } from '../api/client';
+import { apiUrl } from '../api/urls';
+import { download } from '../ui/download';
+import { ErrorAlert } from '../ui/ErrorAlert';
+import { Loaded } from '../ui/Loaded';
+import { InstallDialog, type Template } from './InstallDialog';
+import { baseName, type NodeModules } from './installed';
+
+const CATEGORIES = ['generic', 'published', 'backup', 'other', 'demo'] as const;
+const MODES = ['mirror', 'farm', 'light'] as const;
+
+function categoryOf({ category }: Template) {
+  return CATEGORIES.find((each) => each === category) ?? 'other';
+}
+
+/** The templates and backups of the connected node, and the upload of a .safe file. */
+export function Templates(props: { nodes: NodeModules[]; connected: string }) {
+  const { t } = useTranslation('modules');
+  const [dialog, setDialog] = useState<{ template?: Template }>();
+  const query = useQuery({
+    queryKey: ['modules-page', 'templates'],
+    queryFn: () => result(api().GET('/templates')),
+  });
+  return (
+    <Stack hasGutter>
+      <Flex justifyContent={{ default: 'justifyContentSpaceBetween' }} gap={{ default: 'gapSm' }}>
+        <p>{t('templates.introduction')}</p>
+        <Button variant="secondary" icon={<UploadIcon />} onClick={() => setDialog({})}>
+          {t('upload.title')}
+        </Button>
+      </Flex>
+      <Loaded query={query}>
+        {({ templates }) =>
+          CATEGORIES.map((category) => {
+            const members = templates.filter((each) => categoryOf(each) === category);
+            if (members.length === 0) return null;
+            return (
+              <Stack key={category} hasGutter>
+                <Title headingLevel="h2">{t(`templates.category.${category}`)}</Title>
+                <Gallery hasGutter minWidths={{ default: '17rem' }}>
+                  {members.map((template) => (
+                    <TemplateCard
+                      key={template.name}
+                      template={template}
+                      onChoose={() => setDialog({ template })}
+                    />
+                  ))}
+                </Gallery>
+              </Stack>
+            );
+          })
+        }
+      </Loaded>
+      {dialog && <InstallDialog {...props} {...dialog} onClose={() => setDialog(undefined)} />}
+    </Stack>
+  );
+}
+
+function TemplateCard({ template, onChoose }: { template: Template; onChoose: () => void }) {
+  const { t } = useTranslation('modules');
+  const name = baseName(template.name);
+  const mode = MODES.find((each) => each === template.mode);
+  const url = apiUrl('/templates/download?' + new URLSearchParams({ template: template.name }));
+  const saving = useMutation({
+    mutationFn: () => download(url, `${name}.safe`, 'application/octet-stream'),
+  });
+  return (
+    <Card isCompact data-template={template.name}>
+      <CardTitle component="h3">
+        {name} {mode && <Label isCompact>{t(`templates.mode.${mode}`)}</Label>}
+      </CardTitle>
+      <CardBody>
+        {template.error ? t('templates.unreadable', template) : template.description}
+        {saving.error && <ErrorAlert error={saving.error} />}
+      </CardBody>
+      <CardFooter>
+        <Flex gap={{ default: 'gapSm' }}>
+          <Button
+            variant="secondary"
+            isDisabled={Boolean(template.error)}
+            aria-label={t('configureModule', { module: name })}
+            onClick={onChoose}
+          >
+            {t('configure')}
+          </Button>
+          <Button
+            variant="plain"
+            icon={<DownloadIcon />}
+            aria-label={t('templates.download', { name })}
+            onClick={() => saving.mutate()}
+          />
+        </Flex>
+      </CardFooter>
+    </Card>
+  );
+}
