@@ -1,0 +1,155 @@
+import { Alert, Checkbox, FormGroup, Radio } from '@patternfly/react-core';
+import { useQuery } from '@tanstack/react-query';
+import { useId, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { api } from '../api/client';
+import { runJob } from '../api/jobs';
+import { own } from '../live/cluster';
+import { liveState } from '../live/stream';
+import { commandLine } from '../ui/Command';
+import { ConfirmDialog } from '../ui/ConfirmDialog';
+import { formatBytes } from '../ui/format';
+import { Loaded } from '../ui/Loaded';
+import { sentence } from '../ui/text';
+import { Time } from '../ui/Time';
+import { mayHaveFiles, type NodeData, suggestedPrimary } from './firstStart';
+import { nodeDataQuery } from './nodeData';
+import './wizard.css';
+
+/** Asks which node of a new mirror has the data, and starts it as primary and the other as secondary. */
+export function FirstStartDialog({ module, onClose }: { module: string; onClose: () => void }) {
+  const { t } = useTranslation('wizard');
+  const id = useId();
+  const query = useQuery(nodeDataQuery(module));
+  const [chosen, setChosen] = useState<string>();
+  const [discardOn, setDiscardOn] = useState<string>();
+  const nodes = query.data ?? [];
+  const haveRun = nodes.filter(({ data }) => data?.hasRun);
+  const primary = nodes.find(({ node }) => node === (chosen ?? suggestedPrimary(nodes)));
+  const other = primary && nodes.find((each) => each !== primary);
+  const secondary = other?.data ? other.node : undefined;
+  const discard = secondary !== undefined && discardOn === secondary;
+  const isFirstStart = haveRun.length < 2;
+  const isSuspect = primary && other && !mayHaveFiles(primary) && mayHaveFiles(other);
+  return (
+    <ConfirmDialog
+      title={t('firstStart.title')}
+      confirm={primary ? t('firstStart.confirm', { node: primary.node }) : t('firstStart.start')}
+      command={primary && { text: commands(module, primary.node, secondary, discard) }}
+      isDisabled={!primary || !isFirstStart}
+      isDangerous={isSuspect}
+      typeToConfirm={discard ? module : undefined}
+      run={async () => primary && start(module, primary.node, secondary, discard)}
+      onClose={onClose}
+    >
+      <p>{t('firstStart.intro', { module })}</p>
+      <Loaded query={query}>
+        {() => (
+          <FormGroup role="radiogroup" label={t('firstStart.primary')} fieldId={id} isStack>
+            {nodes.map((each) => (
+              <Radio
+                key={each.node}
+                id={`${id}-${each.node}`}
+                name={id}
+                label={each.node}
+                description={<Contents of={each} />}
+                isChecked={each === primary}
+                isDisabled={!each.data || (haveRun.length > 0 && !each.data.hasRun)}
+                onChange={() => setChosen(each.node)}
+              />
+            ))}
+          </FormGroup>
+        )}
+      </Loaded>
+      {!isFirstStart && (
+        <Alert variant="info" isInline component="p" title={t('firstStart.hasRun', { module })} />
+      )}
+      {isFirstStart && primary && other && (
+        <Consequence primary={primary} other={other} discard={discard} />
+      )}
+      {isFirstStart && other?.data && mayHaveFiles(other) && (
+        <Checkbox
+          id={`${id}-discard`}
+          label={t('firstStart.discard', { node: other.node })}
+          isChecked={discard}
+          onChange={(_, checked) => setDiscardOn(checked ? other.node : undefined)}
+        />
+      )}
+    </ConfirmDialog>
+  );
+}
+
+function Contents({ of: { data, error } }: { of: NodeData }) {
+  const { t } = useTranslation('wizard');
+  if (!data) return t('firstStart.unknown', { why: sentence(error ?? '') });
+  return (
+    <>
+      {data.hasRun && <span className="sk-wizard-line">{t('firstStart.ranHere')}</span>}
+      {data.directories.length === 0 && t('firstStart.noDirectories')}
+      {data.directories.map(({ path, exists, files, bytes, modified, complete, error }) => (
+        <span key={path} className="sk-wizard-line">
+          {error && t('firstStart.uncounted', { path, why: sentence(error) })}
+          {!error && exists === false && t('firstStart.missing', { path })}
+          {!error &&
+            exists !== false &&
+            t(complete ? 'firstStart.files' : 'firstStart.atLeast', {
+              path,
+              count: files,
+              size: formatBytes(bytes),
+            })}
+          {modified !== undefined && (
+            <span className="sk-wizard-line">
+              {t('firstStart.modified')} <Time at={modified * 1000} />
+            </span>
+          )}
+        </span>
+      ))}
+    </>
+  );
+}
+
+/** What happens to the files of the node that does not become primary. */
+function Consequence(props: { primary: NodeData; other: NodeData; discard: boolean }) {
+  const { primary, other, discard } = props;
+  const { t } = useTranslation('wizard');
+  const names = { primary: primary.node, other: other.node };
+  if (other.data && !mayHaveFiles(other)) return <p>{t('firstStart.copied', names)}</p>;
+  const fate = !other.data ? 'later' : discard ? 'discarded' : 'quarantined';
+  return (
+    <Alert
+      variant={discard ? 'danger' : 'warning'}
+      isInline
+      component="p"
+      title={t(`firstStart.${fate}.title`, names)}
+    >
+      {!mayHaveFiles(primary) && (
+        <p>
+          <strong>{t('firstStart.emptyPrimary', names)}</strong>
+        </p>
+      )}
+      <p>{t(`firstStart.${fate}.text`, names)}</p>
+    </Alert>
+  );
+}
+
+function commands(module: string, primary: string, secondary?: string, discard?: boolean): string {
+  const on = (node: string, ...words: string[]) =>
+    commandLine('safekit', '-H', node, ...words, '-m', module);
+  const second = secondary && on(secondary, 'second', ...(discard ? ['discard'] : []));
+  return [on(primary, 'prim'), second].filter(Boolean).join(' && ');
+}
+
+/** Skips what is already done, so that the dialog can be confirmed again after a failure. */
+async function start(module: string, primary: string, secondary?: string, discard?: boolean) {
+  const params = { path: { module } };
+  const stateOf = (node: string) => own(own(liveState().cluster, node)?.modules, module)?.state;
+  if (!/^(ALONE|PRIM) /.test(stateOf(primary) ?? '')) {
+    await runJob(api(primary).POST('/modules/{module}/actions/prim', { params }), primary);
+  }
+  // A node that was started earlier is waiting for a primary, and joins it by itself.
+  if (secondary && (discard || !/^(WAIT|SECOND) /.test(stateOf(secondary) ?? ''))) {
+    const body = discard ? { discard, accept: ['data-loss' as const] } : {};
+    const request = api(secondary).POST('/modules/{module}/actions/second', { params, body });
+    await runJob(request, secondary);
+  }
+}
