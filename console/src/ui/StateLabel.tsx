@@ -1,12 +1,20 @@
 import { Label, Spinner } from '@patternfly/react-core';
 import PauseIcon from '@patternfly/react-icons/dist/esm/icons/pause-circle-icon';
 import QuestionIcon from '@patternfly/react-icons/dist/esm/icons/question-circle-icon';
+import SyncIcon from '@patternfly/react-icons/dist/esm/icons/sync-alt-icon';
 import { useTranslation } from 'react-i18next';
 
 const STATES = ['STOP', 'WAIT', 'ALONE', 'PRIM', 'SECOND', 'UP'] as const;
 
+interface Props {
+  state: string;
+  isStale?: boolean;
+  /** A state in a history, whose transition is no longer running. */
+  isPast?: boolean;
+}
+
 /** A module's state on a node, such as "PRIM Ready", as word, icon and colour. */
-export function StateLabel({ state, isStale }: { state: string; isStale?: boolean }) {
+export function StateLabel({ state, isStale, isPast }: Props) {
   const { t } = useTranslation();
   const [word, substate] = state.split(' ');
   const known = STATES.find((each) => each === word);
@@ -16,7 +24,7 @@ export function StateLabel({ state, isStale }: { state: string; isStale?: boolea
   if (isStale) return <Label icon={<QuestionIcon />}>{text}</Label>;
   if (substate === 'Transient') {
     return (
-      <Label color="blue" icon={<Spinner isInline aria-hidden />}>
+      <Label color="blue" icon={isPast ? <SyncIcon /> : <Spinner isInline aria-hidden />}>
         {text}
       </Label>
     );

@@ -12,6 +12,10 @@ export function formatDuration(seconds: number): string {
   return withUnit(seconds / 86400, 'day');
 }
 
+export function formatMilliseconds(milliseconds: number): string {
+  return withUnit(milliseconds, 'millisecond', milliseconds < 10 ? 2 : 0);
+}
+
 export function formatBytes(bytes: number): string {
   const units = ['byte', 'kilobyte', 'megabyte', 'gigabyte', 'terabyte'];
   const power = Math.min(units.length - 1, Math.floor(Math.log10(Math.max(1, bytes)) / 3));
