@@ -12,8 +12,14 @@ export const routes: RouteObject[] = [
       { path: 'monitoring', Component: MonitoringPage },
       // ROUTES module
 
-      // ROUTES cluster
-
+      {
+        path: 'configuration/cluster',
+        lazy: { Component: async () => (await import('./cluster/ClusterPage')).ClusterPage },
+      },
+      {
+        path: 'configuration/cluster/config',
+        lazy: { Component: async () => (await import('./cluster/ClusterWizard')).ClusterWizard },
+      },
       {
         path: 'configuration/modules',
         lazy: { Component: async () => (await import('./modules/ModulesPage')).ModulesPage },

@@ -1,0 +1,147 @@
+import { Alert, Button, Flex, Stack, Switch } from '@patternfly/react-core';
+import PlusIcon from '@patternfly/react-icons/dist/esm/icons/plus-circle-icon';
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { useId, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { encodeText } from '../api/base64';
+import { api, result } from '../api/client';
+import type { Schema } from '../api/types';
+import { CodeEditor } from '../editor/CodeEditor';
+import { FindingList } from '../editor/FindingList';
+import type { Finding } from '../editor/positions';
+import { ConfirmDialog } from '../ui/ConfirmDialog';
+import { ErrorAlert } from '../ui/ErrorAlert';
+import { useDebounced } from '../ui/useDebounced';
+import { addLan, hasEmptyField, placeFindings, readDraft } from './draft';
+import type { FormState } from './formState';
+import { Invitations } from './Invitations';
+import { LanCard } from './LanCard';
+import type { Codes } from './requests';
+
+interface Props {
+  text: string;
+  machine: Schema<'NodeAddresses'>;
+  codes: Codes;
+  isEdited: boolean;
+  /** The findings for which Next has refused this text. That check also looks up host names. */
+  refused?: Finding[];
+  isChecking: boolean;
+  error: Error | null;
+  onChange: (text: string) => void;
+  onCodes: (codes: Codes) => void;
+  onNext: () => void;
+  onReload: () => void;
+}
+
+function useValidation(text: string) {
+  const checked = useDebounced(text);
+  const body = { content: encodeText(checked) };
+  return useQuery({
+    queryKey: ['cluster-wizard', 'validate', checked],
+    queryFn: async () => ({
+      text: checked,
+      findings: (await result(api().POST('/cluster/config/validate', { body }))).findings,
+    }),
+    placeholderData: keepPreviousData,
+    gcTime: 0,
+  });
+}
+
+export function EditStep(props: Props) {
+  const { text, machine, refused, onChange } = props;
+  const { t } = useTranslation('cluster');
+  const id = useId();
+  const draft = readDraft(text);
+  const [isXml, setXml] = useState(!draft.root);
+  const [isReloading, setReloading] = useState(false);
+  const [isSubmitted, setSubmitted] = useState(false);
+  const [finished, setFinished] = useState(text);
+  const validation = useValidation(text);
+  const checked = refused ? { text, findings: refused } : validation.data;
+  const placed = checked ? placeFindings(checked.text, checked.findings) : [];
+  const isIncomplete = !isXml && hasEmptyField(draft);
+  const error = props.error ?? validation.error;
+  const form: FormState = {
+    ...props,
+    draft,
+    placed,
+    isSubmitted,
+    finishedAddresses: readDraft(finished).lans.flatMap(({ rows }) => rows.map((r) => r.address)),
+  };
+  return (
+    <Stack hasGutter onBlur={() => setFinished(text)}>
+      <Flex justifyContent={{ default: 'justifyContentSpaceBetween' }} gap={{ default: 'gapMd' }}>
+        <p>{t('edit.introduction')}</p>
+        <Switch id={id} label={t('edit.xml')} isChecked={isXml} onChange={(_, on) => setXml(on)} />
+      </Flex>
+      {isXml ? (
+        <CodeEditor
+          value={text}
+          onChange={onChange}
+          language="xml"
+          label="cluster.xml"
+          findings={checked?.findings}
+          vocabulary="cluster"
+        />
+      ) : (
+        <Lans form={form} onAdd={() => onChange(addLan(text, machine))} />
+      )}
+      <Invitations form={form} onCodes={props.onCodes} />
+      {!isXml && !isIncomplete && (
+        <FindingList findings={placed.filter(({ field }) => !field).map((p) => p.finding)} />
+      )}
+      {(refused || (isSubmitted && isIncomplete)) && (
+        <Alert variant="danger" isInline isPlain role="alert" component="p" title={t('edit.fix')} />
+      )}
+      {error && <ErrorAlert error={error} />}
+      <Flex gap={{ default: 'gapMd' }}>
+        <Button
+          isLoading={props.isChecking}
+          onClick={() => {
+            setSubmitted(true);
+            if (!isIncomplete) props.onNext();
+          }}
+        >
+          {t('edit.next')}
+        </Button>
+        <Button
+          variant="link"
+          onClick={() => (props.isEdited ? setReloading(true) : props.onReload())}
+        >
+          {t('edit.reload')}
+        </Button>
+      </Flex>
+      {isReloading && (
+        <ConfirmDialog
+          title={t('edit.reloadTitle')}
+          confirm={t('edit.reloadConfirm')}
+          isDangerous
+          run={async () => props.onReload()}
+          onClose={() => setReloading(false)}
+        >
+          {t('edit.reloadExplanation')}
+        </ConfirmDialog>
+      )}
+    </Stack>
+  );
+}
+
+function Lans({ form, onAdd }: { form: FormState; onAdd: () => void }) {
+  const { t } = useTranslation('cluster');
+  if (!form.draft.root) {
+    return <Alert variant="warning" isInline component="p" title={t('edit.noForm')} />;
+  }
+  return (
+    <>
+      {form.draft.lans.map((lan, index) => (
+        <LanCard key={index} lan={lan} number={index + 1} form={form} />
+      ))}
+      <Flex gap={{ default: 'gapMd' }} alignItems={{ default: 'alignItemsCenter' }}>
+        <Button variant="secondary" icon={<PlusIcon />} onClick={onAdd}>
+          {t('edit.addLan')}
+        </Button>
+        <span className="sk-subtle">{t('edit.secondLan')}</span>
+      </Flex>
+    </>
+  );
+}
