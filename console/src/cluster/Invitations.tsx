@@ -74,7 +74,8 @@ function CodeField({ row, isKnown, form, onCodes }: Props & { row: Row; isKnown:
   const typed = own(form.codes, row.address) ?? '';
 
   function note(): Note | undefined {
-    if (!typed && isKnown) return { variant: 'default', text: t('invite.known', row) };
+    if (!typed && isKnown)
+      return { variant: 'default', text: t('invite.known', { name: row.name }) };
     if (!code) return { variant: typed ? 'warning' : 'default', text: t('invite.form') };
     if (query.isLoading) return { variant: 'indeterminate', text: t('probe.running') };
     if (!query.data) return undefined;

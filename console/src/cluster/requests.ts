@@ -22,8 +22,8 @@ export const NO_FILE: SavedFile = { text: '', signature: 'none' };
 
 export async function readFile(): Promise<SavedFile> {
   try {
-    const { content, signature } = await result(api().GET('/cluster/config'));
-    return { text: decodeText(content), signature };
+    const file = (await result(api().GET('/cluster/config'))) as Schema<'FileContent'>;
+    return { text: decodeText(file.content), signature: file.signature };
   } catch (error) {
     if (hasCode(error, 'NOT_FOUND')) return NO_FILE;
     throw error;
