@@ -1,12 +1,66 @@
-import type { Schema } from '../api/types';
-import { Output } from '../ui/Output';
+import { Alert, Form, HelperText } from '@patternfly/react-core';
+import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { layoutQuery } from '../api/queries';
+import { FindingItems } from './FindingItems';
+import { elsewhere, type Finding, place } from './findings';
+import './form.css';
+import { FormPanel } from './FormPanel';
+import { freeLan, readModule } from './module';
+import { panelsOf } from './panels';
 
 interface Props {
   text: string;
   onChange: (text: string) => void;
-  findings: readonly Schema<'ConfigFinding'>[];
+  /** What the product reports about the text. They may arrive some time after a change. */
+  findings: readonly Finding[];
 }
 
-export function ModuleForm({ text }: Props) {
-  return <Output text={text} />;
+/** A view of userconfig.xml as a form. Each control changes only its own place in the text. */
+export function ModuleForm({ text, onChange, findings: reported }: Props) {
+  const { t } = useTranslation('form');
+  const findings = usePlaced(text, reported);
+  const lans = useLans();
+  const module = readModule(text);
+  if ('problem' in module) {
+    return (
+      <Alert variant="warning" isInline component="h2" title={t('unreadable.title')}>
+        <p>{t(`unreadable.${module.problem}`, { line: module.line })}</p>
+        <HelperText>
+          <FindingItems findings={reported} withLine />
+        </HelperText>
+      </Alert>
+    );
+  }
+  const panels = panelsOf(module.mode, freeLan(module, lans ?? []));
+  const others = elsewhere(findings, module, panels);
+  return (
+    <Form className="sk-form" onSubmit={(event) => event.preventDefault()}>
+      <p>{t(`modes.${module.mode}`)}</p>
+      {others.length > 0 && (
+        <Alert variant="info" isInline component="h2" title={t('otherFindings')}>
+          <HelperText>
+            <FindingItems findings={others} withLine />
+          </HelperText>
+        </Alert>
+      )}
+      {panels.map((panel) => (
+        <FormPanel key={panel.key} panel={panel} editing={{ module, onChange, findings, lans }} />
+      ))}
+    </Form>
+  );
+}
+
+/** Looks up the places of findings once, in the text that is current when they arrive. */
+function usePlaced(text: string, findings: readonly Finding[]) {
+  const [last, setLast] = useState(() => ({ findings, placed: place(text, findings) }));
+  if (last.findings !== findings) setLast({ findings, placed: place(text, findings) });
+  return last.placed;
+}
+
+function useLans(): string[] | undefined {
+  const { data, isPending } = useQuery(layoutQuery);
+  if (isPending) return [];
+  return data?.lans.length ? data.lans.map(({ name }) => name) : undefined;
 }

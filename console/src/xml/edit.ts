@@ -95,7 +95,7 @@ function endOfName(text: string, element: XmlElement): number {
 /** The blanks before an offset, if nothing else precedes it on its line. */
 function indentOf(text: string, offset: number): string | undefined {
   let start = offset;
-  while (/[ \t]/.test(text.charAt(start - 1))) start--;
+  while (/[ \t\u00a0]/.test(text.charAt(start - 1))) start--;
   return /^[\r\n\uFEFF]?$/.test(text.charAt(start - 1)) ? text.slice(start, offset) : undefined;
 }
 

@@ -36,7 +36,11 @@ export interface XmlDocument {
 const ENTITIES = new Map(Object.entries({ lt: '<', gt: '>', amp: '&', quot: '"', apos: "'" }));
 const BAD_TAGS = ['MismatchedCloseTag', 'MissingCloseTag'];
 
-export function readXml(text: string): XmlDocument {
+/** Text copied from a web page is full of these. The product reads them as blanks. */
+const NO_BREAK = /[\u0085\u00a0\u2007\u202f\u200b\u2060\ufeff]/g;
+
+export function readXml(source: string): XmlDocument {
+  const text = source.replace(NO_BREAK, ' ');
   const tree = parser.parse(text);
   let errorAt: number | undefined;
   tree.iterate({
@@ -106,6 +110,19 @@ export function attributeOf(element: XmlElement | undefined, name: string): stri
   return element?.attributes.find((each) => each.name === name)?.value;
 }
 
+/** Everything inside an element, in the order of the text. */
+export function descendantsOf(element: XmlElement): XmlElement[] {
+  return element.children.flatMap((child) => [child, ...descendantsOf(child)]);
+}
+
+/** The text of a comment that stands on lines of its own right above an element. */
+export function commentAbove(text: string, element: XmlElement): string | undefined {
+  const start = text.lastIndexOf('<!--', element.from);
+  const lineStart = text.lastIndexOf('\n', start) + 1;
+  const comment = /^\s*<!--((?:(?!-->)[^<])*)-->\s*$/.exec(text.slice(lineStart, element.from));
+  return comment?.[1]?.replace(/\s+/g, ' ').trim();
+}
+
 /** The line of an offset, counted from 1. */
 export function lineAt(text: string, offset: number): number {
   return text.slice(0, offset).split(/\r\n|\r|\n/).length;
@@ -117,9 +134,8 @@ export function placeAt(
   top: XmlElement,
   { line, column }: { line: number; column: number },
 ): { element: XmlElement; attribute?: string } {
-  // The product does not count a byte order mark as a column.
-  const start = [...text.matchAll(/^\uFEFF?|\r\n|\r|\n/gu)][line - 1];
-  const offset = start ? start.index + start[0].length + column - 1 : -1;
+  const start = [...('\n' + text).matchAll(/\r\n|\r|\n/g)][line - 1];
+  const offset = start ? start.index + start[0].length + column - 2 : -1;
   const contains = ({ from, to }: XmlElement | XmlAttribute) => from <= offset && offset < to;
   let element = top;
   for (let inner; (inner = element.children.find(contains));) element = inner;

@@ -1,0 +1,57 @@
+import type { Schema } from '../api/types';
+import { attributeOf, placeAt, readXml, type XmlElement } from '../xml/read';
+import { macroName } from './macros';
+import { fieldsOf, type ModuleText, ownerOf, rowsOf } from './module';
+import type { Field, Panel } from './panels';
+
+export type Finding = Schema<'ConfigFinding'>;
+
+/** A finding with its place in the tree. Unlike a column, that stays right while the user types. */
+export interface Placed extends Finding {
+  path: string;
+  attribute?: string;
+  /** The attribute's value as it is written. */
+  value?: string;
+}
+
+export function place(text: string, findings: readonly Finding[]): Placed[] {
+  const { top } = readXml(text);
+  return findings.map((finding) => {
+    const { element, attribute } = placeAt(text, top, finding);
+    const value = attribute && attributeOf(element, attribute);
+    return { ...finding, path: pathOf(element), attribute, value };
+  });
+}
+
+/** A macro also gets the findings of the values that use it. */
+export function atField(findings: Placed[], row: XmlElement, field: Field): Placed[] {
+  const owner = ownerOf(row, field);
+  return findings.filter(
+    ({ path, attribute, value }) =>
+      (owner && path === pathOf(owner) && attribute === field.attribute) ||
+      (row.name === 'macro' && value?.includes(`%${macroName(row)}%`)),
+  );
+}
+
+/** The findings inside a row that concern none of its fields. <service> encloses all rows. */
+export function atRow(findings: Placed[], row: XmlElement, fields: Field[]): Placed[] {
+  if (row.name === 'service') return [];
+  const ofFields = fields.flatMap((field) => atField(findings, row, field));
+  return findings.filter((each) => each.path.startsWith(pathOf(row)) && !ofFields.includes(each));
+}
+
+/** The findings that no panel shows. */
+export function elsewhere(findings: Placed[], module: ModuleText, panels: Panel[]): Placed[] {
+  const shown = panels.flatMap((panel) => {
+    const fields = fieldsOf(module, panel);
+    return rowsOf(module, panel).flatMap((row) => [
+      ...atRow(findings, row, fields),
+      ...fields.flatMap((field) => atField(findings, row, field)),
+    ]);
+  });
+  return findings.filter((each) => !shown.includes(each));
+}
+
+function pathOf(element: XmlElement): string {
+  return element.path.map((index) => `${index}/`).join('');
+}
