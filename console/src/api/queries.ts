@@ -19,3 +19,8 @@ export const sessionQuery = queryOptions({
   queryFn: () => result(api().GET('/me')),
   staleTime: Infinity,
 });
+
+export const layoutQuery = queryOptions({
+  queryKey: ['layout'],
+  queryFn: () => result(api().GET('/layout')),
+});
