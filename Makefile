@@ -133,7 +133,7 @@ demo: prepare-demo $(BUILT)
 
 # Only when a source is newer: tests, demo and figures need a tree, not a new one.
 $(BUILT): $(shell find core/src/main api/src/main linux/src/main replication/src/main node/src/main \
-    cli/src/main web/src/main packaging pom.xml console docs/manual \
+    cli/src/main web/src/main packaging pom.xml console docs/manual docs/*.md \
     \( -name target -o -path console/node_modules -o -path console/stories \) -prune -o -type f -print)
 	packaging/dist
 

@@ -1,11 +1,12 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
+import { markdown } from './build/markdown.ts';
 import { precompress } from './build/precompress.ts';
 
 export default defineConfig({
   // All URLs are relative, so that a reverse proxy can serve the console below any path.
   base: './',
-  plugins: [react(), precompress()],
+  plugins: [react(), markdown(), precompress()],
   cacheDir: 'target/vite',
   build: {
     outDir: 'target/dist',
