@@ -1,0 +1,120 @@
+import {
+  FormGroup,
+  FormHelperText,
+  HelperText,
+  HelperTextItem,
+  Radio,
+  TextInput,
+} from '@patternfly/react-core';
+import { useId, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Role } from '../session/role';
+import { nameFault, passwordFault } from './rules';
+
+interface FieldProps {
+  label: string;
+  value: string;
+  onChange: (value: string) => void;
+  hint?: string;
+  fault?: string;
+  isPassword?: boolean;
+}
+
+function Field({ label, value, onChange, hint, fault, isPassword }: FieldProps) {
+  const id = useId();
+  // The first characters of a password are always too few.
+  const [wasLeft, setLeft] = useState(false);
+  const shownFault = value !== '' && (wasLeft || !isPassword) ? fault : undefined;
+  return (
+    <FormGroup label={label} fieldId={id}>
+      <TextInput
+        id={id}
+        type={isPassword ? 'password' : 'text'}
+        autoComplete={isPassword ? 'new-password' : 'off'}
+        autoCapitalize="none"
+        spellCheck={false}
+        validated={shownFault ? 'error' : 'default'}
+        aria-describedby={`${id}-hint`}
+        value={value}
+        onChange={(_, typed) => onChange(typed)}
+        onBlur={() => setLeft(true)}
+      />
+      <FormHelperText>
+        <HelperText id={`${id}-hint`} isLiveRegion>
+          <HelperTextItem variant={shownFault ? 'error' : 'default'}>
+            {shownFault ?? hint}
+          </HelperTextItem>
+        </HelperText>
+      </FormHelperText>
+    </FormGroup>
+  );
+}
+
+/** The field for the name of a new user or key. */
+export function useNameField(existing: readonly string[]) {
+  const { t } = useTranslation('access');
+  const [typed, setTyped] = useState('');
+  // The list has the new name before the dialog closes.
+  const [taken] = useState(existing);
+  const value = typed.trim();
+  const fault = nameFault(value, taken);
+  const field = (
+    <Field
+      label={t('name.label')}
+      hint={t('name.hint')}
+      fault={fault && t(`name.${fault}`, { name: value })}
+      value={typed}
+      onChange={setTyped}
+    />
+  );
+  return { value, isValid: !fault, field };
+}
+
+/** The two fields for a new password. */
+export function usePasswordFields() {
+  const { t } = useTranslation('access');
+  const [value, setValue] = useState('');
+  const [repeated, setRepeated] = useState('');
+  const fault = passwordFault(value);
+  const fields = (
+    <>
+      <Field
+        isPassword
+        label={t('password.label')}
+        hint={t('password.hint')}
+        fault={fault && t(`password.${fault}`)}
+        value={value}
+        onChange={setValue}
+      />
+      <Field
+        isPassword
+        label={t('password.repeat')}
+        hint={value.startsWith(repeated) ? undefined : t('password.differs')}
+        fault={repeated === value ? undefined : t('password.differs')}
+        value={repeated}
+        onChange={setRepeated}
+      />
+    </>
+  );
+  return { value, isValid: !fault && repeated === value, fields };
+}
+
+export function RoleField({ value, onChange }: { value: Role; onChange: (role: Role) => void }) {
+  const { t } = useTranslation(['access', 'shell']);
+  const id = useId();
+  return (
+    <FormGroup role="radiogroup" label={t('role.label')} fieldId={id} isStack>
+      {(['MONITOR', 'CONTROL', 'ADMIN'] as const).map((role) => (
+        <Radio
+          key={role}
+          id={`${id}-${role}`}
+          name={id}
+          label={t(`shell:role.${role}`)}
+          description={t(`role.${role}`)}
+          isChecked={role === value}
+          onChange={() => onChange(role)}
+        />
+      ))}
+    </FormGroup>
+  );
+}
