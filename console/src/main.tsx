@@ -8,7 +8,9 @@ import { queryClient } from './api/queries';
 import { consoleRoot } from './api/urls';
 import { selectLanguage } from './locales/language';
 import { routes } from './routes';
+import { followTheme } from './shell/theme';
 
+followTheme();
 const language = await selectLanguage();
 const router = createBrowserRouter(routes, { basename: consoleRoot.pathname + language });
 const root = document.getElementById('root');

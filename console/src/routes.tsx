@@ -1,14 +1,18 @@
-import { Navigate, type RouteObject } from 'react-router';
+import type { RouteObject } from 'react-router';
 import { MonitoringPage } from './monitoring/MonitoringPage';
+import { LoggedInPage } from './session/LoggedInPage';
+import { RoleGuard } from './session/RoleGuard';
+import { ErrorPage, NotFoundPage } from './shell/ErrorPages';
+import { Home } from './shell/Home';
 import { Shell } from './shell/Shell';
 
 /** The pages below /console/LANGUAGE. All but the first are loaded when they are opened. */
-export const routes: RouteObject[] = [
+const pages: RouteObject[] = [
   {
-    Component: Shell,
-    HydrateFallback: () => null,
+    Component: RoleGuard,
+    ErrorBoundary: ErrorPage,
     children: [
-      { index: true, element: <Navigate to="/monitoring" replace /> },
+      { index: true, Component: Home },
       { path: 'monitoring', Component: MonitoringPage },
       // ROUTES module
 
@@ -27,7 +31,14 @@ export const routes: RouteObject[] = [
 
       // ROUTES wizard
 
-      // ROUTES access, manual
+      { path: 'configuration/users', lazy: () => import('./access/AccessPage') },
+      { path: 'manual/:page?', lazy: () => import('./manual/ManualPage') },
+      { path: '*', Component: NotFoundPage },
     ],
   },
+];
+
+export const routes: RouteObject[] = [
+  { Component: Shell, ErrorBoundary: ErrorPage, HydrateFallback: () => null, children: pages },
+  { path: 'logged-in', Component: LoggedInPage },
 ];

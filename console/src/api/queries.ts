@@ -16,7 +16,15 @@ export const statusQuery = queryOptions({
 
 export const sessionQuery = queryOptions({
   queryKey: ['session'],
-  queryFn: () => result(api().GET('/me')),
+  queryFn: async () => {
+    const request = api().GET('/me');
+    const session = await result(request);
+    // The clocks of the node and the browser may differ.
+    const date = (await request).response.headers.get('Date');
+    const offset = date ? Date.now() - Date.parse(date) : 0;
+    const deadline = session.expires ? Date.parse(session.expires) + offset : undefined;
+    return { ...session, deadline };
+  },
   staleTime: Infinity,
 });
 

@@ -1,16 +1,31 @@
-import { Page } from '@patternfly/react-core';
-import { useEffect } from 'react';
-import { Outlet } from 'react-router';
-import { useStatusUpdates } from '../live/hooks';
-import { followEvents } from '../live/stream';
+import { useTranslation } from 'react-i18next';
+import { ExpiryWarning } from '../session/ExpiryWarning';
+import { useLoginRequired, useSessionUpdates } from '../session/login';
+import { LoginDialog } from '../session/LoginDialog';
+import { LoginPage } from '../session/LoginPage';
+import { Loaded } from '../ui/Loaded';
+import { Frame } from './Frame';
 
-/** The frame around all pages. */
+/** Shows the pages once there is a session, and keeps them mounted when it ends. */
 export function Shell() {
-  useEffect(followEvents, []);
-  useStatusUpdates();
+  const { t } = useTranslation('shell');
+  const query = useSessionUpdates();
+  const isLoginRequired = useLoginRequired();
+  const session = query.data;
+  if (!session) {
+    return isLoginRequired ? (
+      <LoginPage />
+    ) : (
+      <main className="sk-alone" aria-label={t('product')}>
+        <Loaded query={query}>{() => null}</Loaded>
+      </main>
+    );
+  }
   return (
-    <Page sidebar={null}>
-      <Outlet />
-    </Page>
+    <>
+      <Frame session={session} />
+      {isLoginRequired && <LoginDialog user={session.user} />}
+      {!isLoginRequired && session.deadline && <ExpiryWarning deadline={session.deadline} />}
+    </>
   );
 }
