@@ -14,6 +14,9 @@ public final class Envelope {
     /** The client's IP address, for logs and throttling. */
     public static final String ADDRESS = "address";
 
+    /** Present if no user is behind the request, so that it must not extend the session. */
+    public static final String BACKGROUND = "background";
+
     public static final String IDEMPOTENCY_KEY = "idempotency-key";
 
     /** The risks that the client accepts, separated by commas. */

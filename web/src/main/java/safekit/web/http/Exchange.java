@@ -161,6 +161,9 @@ public final class Exchange {
             envelope.put(Envelope.API_KEY, key);
         } else if (session != null) {
             envelope.put(Envelope.SESSION, session);
+            if ("true".equals(header("X-Background"))) {
+                envelope.put(Envelope.BACKGROUND, "on");
+            }
         }
         return envelope;
     }

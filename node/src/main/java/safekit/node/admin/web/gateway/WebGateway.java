@@ -95,7 +95,10 @@ public final class WebGateway implements AutoCloseable {
             }
         }
         Operation<?> operation = Catalog.find(name);
-        boolean isActivity = operation != null && operation.kind() != Operation.Kind.STREAM;
+        boolean isActivity =
+                operation != null
+                        && operation.kind() != Operation.Kind.STREAM
+                        && exchange.envelope(Envelope.BACKGROUND) == null;
         return clients.answer(exchange, identify(exchange, isActivity));
     }
 

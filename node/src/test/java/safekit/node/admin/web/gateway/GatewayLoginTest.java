@@ -78,6 +78,21 @@ class GatewayLoginTest {
     }
 
     @Test
+    void background_requests_do_not_keep_a_session_alive() throws Exception {
+        node.accounts.setPassword("admin", PASSWORD, Role.ADMIN);
+        Path conf =
+                Files.createDirectories(node.home.safe().resolve("web/conf")).resolve("httpd.conf");
+        Files.writeString(conf, "Define SessionMaxAge 2\n");
+        WebClient poller = stranger.login("admin", PASSWORD).with(Envelope.BACKGROUND, "on");
+
+        // The class's timeout fails the test if the session lives on.
+        while (!poller.code("job list").equals("UNAUTHENTICATED")) {
+            LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+        }
+        assertThat(poller.ask("job list").out()).contains("the session has ended");
+    }
+
+    @Test
     void only_activity_keeps_a_session_alive_and_a_user_displaces_only_own_sessions() {
         var clock = new AtomicLong();
         var sessions = new Sessions(clock::get);
