@@ -3896,6 +3896,12 @@ paths:
                   type: string
                   contentEncoding: base64
                   description: The text to check instead of the edited file, at most 512 KiB
+                key:
+                  type: string
+                  enum:
+                  - new
+                  - none
+                  description: Assume that module genkey (new) or module delkey (none) has run
                 nodes:
                   type: string
                   default: '*'

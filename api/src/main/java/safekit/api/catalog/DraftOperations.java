@@ -43,6 +43,11 @@ public final class DraftOperations {
                     .asWord("code")
                     .described("the code that cluster invite shows there; it stays valid");
 
+    public static final Parameter<String> KEY =
+            Parameter.choice("key", "new", "none")
+                    .asOption("--key")
+                    .described("assume that module genkey (new) or module delkey (none) has run");
+
     /** Between daemons: the module's id on the sender. */
     public static final Parameter<Integer> MODULE_ID = Parameter.number("id").required();
 
@@ -69,7 +74,7 @@ public final class DraftOperations {
                     .summary("show what applying a module's configuration would interrupt")
                     .description(
                             "It asks the two nodes of a mirror, or else all nodes; -H names others. The exit code is 1 if the configuration has an error on this node.")
-                    .with(Common.MODULE, SOURCE, CONTENT)
+                    .with(Common.MODULE, SOURCE, CONTENT, KEY)
                     .is(Trait.USES_ENVIRONMENT, Trait.COORDINATES_NODES)
                     .example("safekit module impact -m db", "see whether the edits need a stop")
                     .add();

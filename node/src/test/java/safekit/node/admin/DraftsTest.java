@@ -136,6 +136,12 @@ class DraftsTest {
         assertThat(impact(live).liveChanges()).anyMatch(each -> each.contains("heart@timeout"));
         assertThat(impact(moved).effect()).isEqualTo(Effect.NEEDS_STOP);
         assertThat(impact(moved).reasons()).singleElement().asString().contains("127.0.0.78");
+        // Without a secondary, the key of a mirror can change.
+        assertThat(
+                        ask(ModuleImpact.class, "module impact", MODULE, "nodes=node1", "key=new")
+                                .nodes())
+                .extracting(ModuleImpact.Node::effect)
+                .containsExactly(Effect.LIVE);
 
         String cluster = Files.readString(node.home.cluster().resolve("cluster.xml"));
         ClusterImpact renamedLan =

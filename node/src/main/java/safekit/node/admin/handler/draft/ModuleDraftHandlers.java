@@ -101,7 +101,7 @@ public record ModuleDraftHandlers(Services services, ModuleStates states, NodeQu
             return new ModuleImpact(validation, List.of());
         }
         ModuleHome module = services.modules().required(call.module());
-        String key = Configuration.keySignature(module.current());
+        String key = keySignature(call, module);
         // Another node's unapplied edits are no obstacle if they equal the delivered files, which
         // never include the key.
         boolean asSaved =
@@ -127,6 +127,15 @@ public record ModuleDraftHandlers(Services services, ModuleStates states, NodeQu
                                     .ask(node, question, call, ModuleImpact.Node::unknown));
         }
         return new ModuleImpact(validation, answers.stream().map(CompletableFuture::join).toList());
+    }
+
+    /** Empty without a key. A key that does not exist yet differs from every signature. */
+    private static String keySignature(Call call, ModuleHome module) throws IOException {
+        return switch (call.text(DraftOperations.KEY)) {
+            case "new" -> "new";
+            case "none" -> "";
+            default -> Configuration.keySignature(module.current());
+        };
     }
 
     private List<String> nodes(Call call, ModuleHome module) throws IOException, CommandFailed {
