@@ -29,7 +29,12 @@ const pages: RouteObject[] = [
         lazy: { Component: async () => (await import('./modules/ModulesPage')).ModulesPage },
       },
 
-      // ROUTES wizard
+      {
+        path: 'configuration/modules/:module/config',
+        lazy: {
+          Component: async () => (await import('./wizard/ModuleWizardPage')).ModuleWizardPage,
+        },
+      },
 
       { path: 'configuration/users', lazy: () => import('./access/AccessPage') },
       { path: 'manual/:page?', lazy: () => import('./manual/ManualPage') },

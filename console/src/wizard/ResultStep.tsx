@@ -1,0 +1,109 @@
+import { Alert, ExpandableSection, Label, Spinner } from '@patternfly/react-core';
+import { useTranslation } from 'react-i18next';
+import { ApiError } from '../api/errors';
+import { useStatus } from '../live/hooks';
+import { ErrorAlert } from '../ui/ErrorAlert';
+import { formatList } from '../ui/format';
+import { Output } from '../ui/Output';
+import { NodeRow } from './NodeRow';
+import { linesOfNode } from './plan';
+import { StartOffer } from './StartOffer';
+import type { Editing } from './useEditing';
+import { OutdatedError, type Submission } from './useSubmission';
+
+interface Props {
+  editing: Editing;
+  submission: Submission;
+}
+
+export function ResultStep({ editing, submission }: Props) {
+  const { module } = editing;
+  const { variables, data, job } = submission;
+  return (
+    <>
+      <div role="status" className="sk-wizard-stack">
+        <Verdict module={module} submission={submission} />
+      </div>
+      {job && (
+        <ul className="sk-wizard-nodes">
+          {variables?.nodes.map((node) => (
+            <NodeResult key={node} module={module} node={node} submission={submission} />
+          ))}
+        </ul>
+      )}
+      {data?.exported && <StartOffer module={module} nodes={data.exported.applied} />}
+    </>
+  );
+}
+
+function Verdict({ module, submission }: { module: string; submission: Submission }) {
+  const { t } = useTranslation('wizard');
+  const node = useStatus().data?.node;
+  const { variables, data, error, isSaved, job } = submission;
+  const say = (variant: 'success' | 'warning' | 'info', title: string, text?: string) => (
+    <Alert variant={variant} isInline component="p" title={title}>
+      {text}
+    </Alert>
+  );
+  if (error instanceof OutdatedError) {
+    return say('warning', t('result.outdated', { module }), t('result.outdatedAdvice'));
+  }
+  if (error) {
+    return (
+      <>
+        <ErrorAlert error={error} />
+        <p>{t(isSaved ? 'result.savedOnly' : 'result.notSaved', { node })}</p>
+        {job?.job.state === 'RUNNING' && <p>{t('result.mayContinue')}</p>}
+      </>
+    );
+  }
+  if (data?.exported) {
+    const { applied, offline } = data.exported;
+    const title = t('result.applied', { module, nodes: formatList(applied) });
+    return say(offline.length > 0 ? 'warning' : 'success', title);
+  }
+  if (data?.check) {
+    const { refusal, diagnostics = [] } = data.check;
+    return (
+      <>
+        {say('success', t('result.checked', { node }), t('result.checkedAdvice'))}
+        {refusal && <p>{t('result.wouldRefuse')}</p>}
+        {refusal && <ErrorAlert error={new ApiError(refusal)} />}
+        {diagnostics.length > 0 && <Output text={diagnostics.join('\n')} />}
+      </>
+    );
+  }
+  return (
+    <p>
+      <Spinner isInline aria-hidden />{' '}
+      {t(`result.running.${isSaved && variables ? variables.action : 'save'}`)}
+    </p>
+  );
+}
+
+function NodeResult(props: { module: string; node: string; submission: Submission }) {
+  const { module, node, submission } = props;
+  const { t } = useTranslation('wizard');
+  const exported = submission.data?.exported;
+  const isOffline = exported?.offline.includes(node);
+  const hasFailed = submission.job?.problem !== undefined;
+  const output = linesOfNode(submission.job, node).join('\n');
+  return (
+    <NodeRow module={module} node={node} title={<strong>{node}</strong>}>
+      {exported?.applied.includes(node) && (
+        <Label status="success">{t('result.node.applied')}</Label>
+      )}
+      {isOffline && <Label status="warning">{t('result.node.offline')}</Label>}
+      {hasFailed && <Label status="danger">{t('result.node.failed')}</Label>}
+      {isOffline && <p>{t('impact.down')}</p>}
+      {output &&
+        (hasFailed ? (
+          <Output text={output} />
+        ) : (
+          <ExpandableSection toggleText={t('result.node.output', { node })}>
+            <Output text={output} />
+          </ExpandableSection>
+        ))}
+    </NodeRow>
+  );
+}

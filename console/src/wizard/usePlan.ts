@@ -1,0 +1,42 @@
+import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { encodeText } from '../api/base64';
+import { api, result } from '../api/client';
+import { layoutQuery } from '../api/queries';
+import { useLiveQuery, useStatus } from '../live/hooks';
+import { defaultNodes, obstacleOf } from './plan';
+import { type Editing, modeOf } from './useEditing';
+
+export type Plan = ReturnType<typeof usePlan>;
+
+/** The nodes on which to apply, and what that would do there. They are asked only while `isShown`. */
+export function usePlan({ module, saved, draft, xml }: Editing, isShown: boolean) {
+  const layout = useQuery(layoutQuery);
+  const status = useStatus();
+  const [chosen, choose] = useState<string[]>();
+  const mode = isShown ? modeOf(xml) : undefined;
+  const nodes = chosen ?? (layout.data ? defaultNodes(layout.data, module, mode) : []);
+  // Asking a node that is down would only delay the answer of the others.
+  const down = status.data?.nodes.filter(({ heard }) => !heard).map(({ node }) => node) ?? [];
+  const asked = nodes.filter((node) => !down.includes(node)).join(',');
+  const impact = useLiveQuery(
+    {
+      queryKey: ['wizard', module, 'impact', saved.signature, asked, draft.key, xml],
+      queryFn: () =>
+        result(
+          api().POST('/modules/{module}/config/impact', {
+            params: { path: { module } },
+            body: {
+              nodes: asked,
+              key: draft.key,
+              content: xml === undefined ? undefined : encodeText(xml),
+            },
+          }),
+        ),
+      enabled: isShown && asked !== '',
+      gcTime: 0,
+    },
+    (event) => event.module === module && ['STATE', 'JOB'].includes(event.type),
+  );
+  return { layout, nodes, choose, down, impact, obstacle: obstacleOf(nodes, mode, impact.data) };
+}
