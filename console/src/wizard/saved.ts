@@ -47,7 +47,9 @@ async function read(module: string, file: Schema<'FileInfo'>): Promise<SavedFile
   const known = previous?.find((each) => each.name === name && each.signature === signature);
   if (known) return known;
   const params = { path: { module, name } };
-  const found = await result(api().GET('/modules/{module}/config/files/{name}', { params }));
+  const request = api().GET('/modules/{module}/config/files/{name}', { params });
+  // The route can also answer with the raw file, so its generated type is unknown.
+  const found = (await result(request)) as Schema<'FileContent'>;
   return { name, signature: found.signature, text: textIn(name, found.content) };
 }
 
