@@ -1,17 +1,48 @@
-import { PageSection } from '@patternfly/react-core';
+import { Bullseye, PageSection, Spinner } from '@patternfly/react-core';
 import { useTranslation } from 'react-i18next';
-import { useStatus } from '../live/hooks';
-import { Loaded } from '../ui/Loaded';
+import type { Schema } from '../api/types';
+import { useLive, useStatus } from '../live/hooks';
+import { useModules } from '../live/useModules';
+import { ErrorAlert } from '../ui/ErrorAlert';
 import { PageHeader } from '../ui/PageHeader';
+import { ModuleList } from './ModuleList';
+import { Problems } from './Problems';
+import { VerdictPanel } from './VerdictPanel';
+import './monitoring.css';
 
 export function MonitoringPage() {
   const { t } = useTranslation('monitoring');
+  const { data: status, error, refetch } = useStatus();
+  const isStale = useLive((live) => live.staleSince !== undefined);
   return (
     <>
       <PageHeader title={t('title')} help="states" />
-      <PageSection>
-        <Loaded query={useStatus()}>{(status) => status.level}</Loaded>
+      <PageSection hasBodyWrapper={false} className="sk-monitoring">
+        {error && !(status && isStale) && <ErrorAlert error={error} onRetry={refetch} />}
+        {status && <Cluster status={status} isStale={isStale || error !== null} />}
+        {!status && !error && <Loading />}
       </PageSection>
     </>
+  );
+}
+
+function Cluster({ status, isStale }: { status: Schema<'ClusterStatus'>; isStale: boolean }) {
+  const modules = useModules();
+  if (!modules) return <Loading />;
+  return (
+    <>
+      <VerdictPanel status={status} modules={modules} />
+      <Problems matters={status.matters} isStale={isStale} />
+      {modules.length > 0 && <ModuleList modules={modules} self={status.node} />}
+    </>
+  );
+}
+
+function Loading() {
+  const { t } = useTranslation();
+  return (
+    <Bullseye>
+      <Spinner size="lg" aria-label={t('loading')} />
+    </Bullseye>
   );
 }

@@ -13,9 +13,12 @@ import {
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, Outlet } from 'react-router';
+import { ActionHost } from '../actions/ActionHost';
+import { JobsButton } from '../actions/JobsButton';
 import type { Schema } from '../api/types';
 import { useStatusUpdates } from '../live/hooks';
 import { followEvents } from '../live/stream';
+import { Banners } from '../monitoring/Banners';
 import { Logo } from '../ui/Logo';
 import { ConnectionNotice } from './ConnectionNotice';
 import { focusContent, MAIN_ID, useFocusOnNavigation } from './focus';
@@ -68,7 +71,9 @@ export function Frame({ session }: { session: Session }) {
       <Updates />
       <ConnectionNotice />
       <UpgradeNotice />
+      <Banners />
       <Outlet />
+      <ActionHost />
     </Page>
   );
 }
@@ -102,6 +107,7 @@ function Header({ session, sidebar }: { session: Session; sidebar: Sidebar }) {
       </MastheadMain>
       <MastheadContent className="sk-masthead-tools">
         <NodeMenu />
+        <JobsButton />
         <UserMenu session={session} />
       </MastheadContent>
     </Masthead>

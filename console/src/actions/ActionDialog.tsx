@@ -1,0 +1,128 @@
+import {
+  Alert,
+  AlertActionLink,
+  DescriptionList,
+  DescriptionListDescription,
+  DescriptionListGroup,
+  DescriptionListTerm,
+} from '@patternfly/react-core';
+import { type ReactNode, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { type ModuleView, nodeNames } from '../live/moduleView';
+import { useModules } from '../live/useModules';
+import { commandLine } from '../ui/Command';
+import { ConfirmDialog } from '../ui/ConfirmDialog';
+import { formatList } from '../ui/format';
+import { StateLabel } from '../ui/StateLabel';
+import { type Action, commandsOf, expectedStates, stopsFirst } from './action';
+import { DrainPlan } from './DrainPlan';
+import { effectsOf } from './effects';
+import { DEFAULT_MAINTENANCE, MaintenanceFields } from './MaintenanceFields';
+import { runAction } from './run';
+import { useAction } from './useAction';
+import './actions.css';
+
+interface Props {
+  action: Action;
+  onClose: () => void;
+}
+
+export function ActionDialog({ action, onClose }: Props) {
+  const modules = useModules(action.module);
+  const [round, setRound] = useState(0);
+  if (!modules) return null;
+  return (
+    <Confirmation
+      key={round}
+      action={action}
+      current={modules[0]}
+      onReview={() => setRound(round + 1)}
+      onClose={onClose}
+    />
+  );
+}
+
+/** Describes an action for the states at the time when it opened, and runs it only in those. */
+function Confirmation(props: Props & { current?: ModuleView; onReview: () => void }) {
+  const { current, onClose } = props;
+  const { t } = useTranslation('actions');
+  const [seen] = useState(current);
+  const [isRunning, setRunning] = useState(false);
+  const [maintenance, setMaintenance] = useState(DEFAULT_MAINTENANCE);
+  const isMaintenance = props.action.kind === 'maintenanceOn';
+  const action = isMaintenance ? { ...props.action, values: maintenance } : props.action;
+  const { module, node } = action;
+  const { label, reason } = useAction(action, current);
+  const hasChanged = (seen && expectedStates(seen)) !== (current && expectedStates(current));
+  const effects = effectsOf(action, seen);
+  const peer = formatList(nodeNames(seen?.nodes ?? []).filter((each) => each !== node));
+  const names = { module, node, peer };
+  const title = module && node ? t('title', { module, action: label }) : label;
+  const commands = commandsOf(action, seen).map((words) => commandLine(...words));
+  return (
+    <ConfirmDialog
+      title={title}
+      confirm={label}
+      command={{ text: commands.join(' && '), node: node || undefined }}
+      isDangerous={effects.risk !== undefined}
+      typeToConfirm={effects.risk === 'loss' ? module : undefined}
+      isDisabled={hasChanged || reason !== undefined}
+      onClose={onClose}
+      run={() => {
+        setRunning(true);
+        return runAction(action, seen, title).finally(() => setRunning(false));
+      }}
+    >
+      <DescriptionList isCompact>
+        {seen && (
+          <Fact term={t('states')}>
+            <States view={seen} />
+          </Fact>
+        )}
+        <Fact term={t('whatStops')}>
+          {stopsFirst(action, seen) && t('stopsFirst', names) + ' '}
+          {t(`service.${effects.service}`, names)}
+          {action.kind === 'drain' && <DrainPlan node={node} />}
+        </Fact>
+        <Fact term={t('dataAtRisk')}>{t(`data.${effects.data}`, names)}</Fact>
+      </DescriptionList>
+      {isMaintenance && <MaintenanceFields value={maintenance} onChange={setMaintenance} />}
+      {!isRunning && hasChanged && (
+        <Alert
+          variant="warning"
+          isInline
+          role="alert"
+          component="p"
+          title={t('changed')}
+          actionLinks={<AlertActionLink onClick={props.onReview}>{t('review')}</AlertActionLink>}
+        >
+          {current && <States view={current} />}
+        </Alert>
+      )}
+      {!isRunning && !hasChanged && reason && (
+        <Alert variant="warning" isInline role="alert" component="p" title={reason} />
+      )}
+    </ConfirmDialog>
+  );
+}
+
+function Fact({ term, children }: { term: string; children: ReactNode }) {
+  return (
+    <DescriptionListGroup>
+      <DescriptionListTerm>{term}</DescriptionListTerm>
+      <DescriptionListDescription>{children}</DescriptionListDescription>
+    </DescriptionListGroup>
+  );
+}
+
+function States({ view }: { view: ModuleView }) {
+  return (
+    <ul className="sk-states">
+      {view.nodes.map(({ node, state, isReachable }) => (
+        <li key={node}>
+          {node} <StateLabel state={isReachable ? state : ''} />
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,31 @@
+import { lazy, Suspense } from 'react';
+import { useLayoutUpdates } from '../live/useModules';
+import { ActionDialog } from './ActionDialog';
+import { useJobUpdates } from './jobs';
+import { JobToasts } from './JobToasts';
+import { openAction } from './useAction';
+
+const FirstStartDialog = lazy(async () => ({
+  default: (await import('../wizard/FirstStartDialog')).FirstStartDialog,
+}));
+
+/** The dialog of the open action and the outcomes of jobs. The shell has one for all pages. */
+export function ActionHost() {
+  useLayoutUpdates();
+  useJobUpdates();
+  const action = openAction.useValue();
+  // A dialog that was closed while it ran must not close its successor.
+  const close = () => openAction.get() === action && openAction.set(undefined);
+  return (
+    <>
+      {action?.kind === 'firstStart' ? (
+        <Suspense>
+          <FirstStartDialog module={action.module} onClose={close} />
+        </Suspense>
+      ) : (
+        action && <ActionDialog action={action} onClose={close} />
+      )}
+      <JobToasts />
+    </>
+  );
+}

@@ -1,0 +1,79 @@
+import {
+  Divider,
+  Dropdown,
+  DropdownGroup,
+  DropdownItem,
+  DropdownList,
+  MenuToggle,
+} from '@patternfly/react-core';
+import EllipsisIcon from '@patternfly/react-icons/dist/esm/icons/ellipsis-v-icon';
+import { Fragment, useState } from 'react';
+import type { ModuleView } from '../live/moduleView';
+import type { Action } from './action';
+import { useAction } from './useAction';
+import './actions.css';
+
+export interface ActionGroup {
+  label?: string;
+  actions: Action[];
+}
+
+interface Props {
+  /** The accessible name, which must contain the text. */
+  label: string;
+  /** Without a text, the toggle is an icon. */
+  text?: string;
+  view: ModuleView;
+  groups: ActionGroup[];
+}
+
+export function ActionMenu({ label, text, view, groups }: Props) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <Dropdown
+      className="sk-action-menu"
+      isOpen={isOpen}
+      onOpenChange={setOpen}
+      onSelect={() => setOpen(false)}
+      shouldFocusToggleOnSelect
+      isScrollable
+      maxMenuHeight="min(34rem, 60vh)"
+      popperProps={{ position: 'end', preventOverflow: true }}
+      toggle={(ref) => (
+        <MenuToggle
+          ref={ref}
+          aria-label={label}
+          variant={text ? 'plainText' : 'plain'}
+          size="sm"
+          icon={text ? undefined : <EllipsisIcon />}
+          isExpanded={isOpen}
+          onClick={() => setOpen(!isOpen)}
+        >
+          {text}
+        </MenuToggle>
+      )}
+    >
+      {groups.map((group, index) => (
+        <Fragment key={index}>
+          {index > 0 && <Divider />}
+          <DropdownGroup label={group.label} labelHeadingLevel="h4">
+            <DropdownList>
+              {group.actions.map((action) => (
+                <Item key={action.kind} action={action} view={view} />
+              ))}
+            </DropdownList>
+          </DropdownGroup>
+        </Fragment>
+      ))}
+    </Dropdown>
+  );
+}
+
+function Item({ action, view }: { action: Action; view: ModuleView }) {
+  const { label, reason, open } = useAction(action, view);
+  return (
+    <DropdownItem isAriaDisabled={reason !== undefined} description={reason} onClick={open}>
+      {label}
+    </DropdownItem>
+  );
+}

@@ -1,0 +1,35 @@
+import { useTranslation } from 'react-i18next';
+import { useStatus } from '../live/hooks';
+import { type ModuleView, needsFirstStart } from '../live/moduleView';
+import { useHasRole } from '../session/role';
+import type { Action, Kind } from './action';
+import { ActionButton } from './ActionButton';
+import { ActionMenu } from './ActionMenu';
+
+/** The actions of a module on all its nodes. */
+export function ModuleActions({ view, isCompact }: { view: ModuleView; isCompact?: boolean }) {
+  const { t } = useTranslation('actions');
+  const { module } = view;
+  const inMaintenance = useStatus().data?.matters.some(
+    (each) => each.module === module && each.suspension?.kind === 'maintenance',
+  );
+  if (!useHasRole('CONTROL')) return null;
+  const action = (kind: Kind): Action => ({ kind, module, node: '' });
+  const isNew = needsFirstStart(view);
+  return (
+    <div className="sk-actions">
+      {isNew && !isCompact && (
+        <ActionButton action={action('firstStart')} view={view} variant="primary" />
+      )}
+      <ActionMenu
+        label={t('moduleMenu', { module })}
+        text={isCompact ? undefined : t('allNodes')}
+        view={view}
+        groups={[
+          { actions: [action(isNew ? 'firstStart' : 'startAll'), action('stopAll')] },
+          { actions: [action(inMaintenance ? 'maintenanceOff' : 'maintenanceOn')] },
+        ]}
+      />
+    </div>
+  );
+}

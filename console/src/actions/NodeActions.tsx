@@ -1,0 +1,75 @@
+import { useTranslation } from 'react-i18next';
+import { useStatus } from '../live/hooks';
+import { isIn, type ModuleView, needsFirstStart, type NodeView } from '../live/moduleView';
+import { useModule } from '../live/useModules';
+import { useHasRole } from '../session/role';
+import { type Action, type Kind, SWITCHES } from './action';
+import { ActionButton } from './ActionButton';
+import { type ActionGroup, ActionMenu } from './ActionMenu';
+
+/** The actions of a module on one node. */
+export function NodeActions({ module, node }: { module: string; node: string }) {
+  const view = useModule(module);
+  const target = view?.nodes.find((each) => each.node === node);
+  return view && target ? <NodeControls view={view} target={target} /> : null;
+}
+
+interface Props {
+  view: ModuleView;
+  target: NodeView;
+  /** Only the menu, as an icon. */
+  isCompact?: boolean;
+}
+
+/** The most likely action as a button, and all of them in a menu. */
+export function NodeControls({ view, target, isCompact }: Props) {
+  const { t } = useTranslation('actions');
+  const groups = useGroups(view, target);
+  if (!useHasRole('CONTROL') || !target.isReachable) return null;
+  const { module } = view;
+  const { node } = target;
+  const likely = isCompact ? undefined : likelyKind(view, target);
+  return (
+    <div className="sk-actions">
+      {likely && <ActionButton action={{ kind: likely, module, node }} view={view} />}
+      <ActionMenu
+        label={t('nodeMenu', { module, node })}
+        text={isCompact ? undefined : t('menu')}
+        view={view}
+        groups={groups}
+      />
+    </div>
+  );
+}
+
+function likelyKind(view: ModuleView, target: NodeView): Kind | undefined {
+  if (isIn(target, 'SECOND')) return 'swap';
+  return isIn(target, 'STOP') && !needsFirstStart(view) ? 'start' : undefined;
+}
+
+function useGroups(view: ModuleView, target: NodeView): ActionGroup[] {
+  const { t } = useTranslation('actions');
+  const { node } = target;
+  const isDrained = useStatus().data?.matters.some(
+    ({ suspension }) => suspension?.kind === 'drain' && suspension.node === node,
+  );
+  const isMirror = view.mode === 'mirror';
+  const actions = (kinds: Kind[], module = view.module): Action[] =>
+    kinds.map((kind) => ({ kind, module, node }));
+  const start: Kind = needsFirstStart(view) ? 'firstStart' : 'start';
+  const usual: Kind[] = isIn(target, 'STOP') ? [start] : ['restart', 'stop'];
+  const forced: Kind[] = isIn(target, 'STOP') ? [] : ['forcestop'];
+  if (isIn(target, 'SECOND')) usual.unshift('swap');
+  if (isMirror && isIn(target, 'STOP', 'WAIT')) {
+    forced.unshift('prim', 'primforce', 'second', 'secondFull');
+  }
+  const switches = SWITCHES.filter((name) => isMirror || name !== 'failover').map((name): Kind =>
+    target.resources[`usersetting.${name}`] === 'off' ? `${name}On` : `${name}Off`,
+  );
+  return [
+    { actions: actions(usual) },
+    { label: t('group.forced'), actions: actions(forced) },
+    { label: t('group.switches'), actions: actions(switches) },
+    { label: t('group.node', { node }), actions: actions([isDrained ? 'resume' : 'drain'], '') },
+  ].filter((group) => group.actions.length > 0);
+}

@@ -1,0 +1,70 @@
+import { Button } from '@patternfly/react-core';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'react-router';
+import type { Schema } from '../api/types';
+import { useStatus } from '../live/hooks';
+import type { ModuleView } from '../live/moduleView';
+import { useModule } from '../live/useModules';
+import { Command } from '../ui/Command';
+import { ActionButton } from './ActionButton';
+import { isFirstStart, type Offer, offersFor } from './offers';
+import './actions.css';
+
+/** The steps that fix a problem, in their order. A step with a condition begins a new line. */
+export function Remedies({ steps }: { steps: Schema<'Remedy'>[] }) {
+  const self = useStatus().data?.node ?? '';
+  const module = steps.find((step) => step.action?.module)?.action?.module ?? '';
+  const view = useModule(module);
+  const lines: { when: string; offers: Offer[] }[] = [];
+  if (isFirstStart(steps, view)) {
+    lines.push({ when: '', offers: [{ action: { kind: 'firstStart', module, node: '' } }] });
+  } else {
+    for (const step of steps) {
+      if (step.when || lines.length === 0) lines.push({ when: step.when, offers: [] });
+      lines.at(-1)?.offers.push(...offersFor(step, self, view));
+    }
+  }
+  return (
+    <div className="sk-remedies">
+      {lines.map(({ when, offers }, line) => (
+        <div key={line} className="sk-actions">
+          {when && <span lang="en">{when}:</span>}
+          {offers.map((offer, index) => (
+            <Remedy key={index} offer={offer} view={view} />
+          ))}
+        </div>
+      ))}
+    </div>
+  );
+}
+
+function Remedy({ offer, view }: { offer: Offer; view?: ModuleView }) {
+  const { t } = useTranslation('actions');
+  if ('action' in offer) {
+    const isOfView = offer.action.module === view?.module;
+    return <ActionButton action={offer.action} view={isOfView ? view : undefined} />;
+  }
+  if ('link' in offer) {
+    return (
+      <Button
+        className="sk-action"
+        variant="tertiary"
+        size="sm"
+        component={RouterLink}
+        href={offer.to}
+      >
+        {t(`link.${offer.link}`, { node: offer.node })}
+      </Button>
+    );
+  }
+  return (
+    <span>
+      {offer.node && t('runOn', { node: offer.node }) + ' '}
+      <Command text={offer.command} />
+    </span>
+  );
+}
+
+function RouterLink({ href = '', ...props }: React.ComponentProps<'a'>) {
+  return <Link to={href} {...props} />;
+}

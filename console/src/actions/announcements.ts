@@ -1,0 +1,27 @@
+import { store } from './store';
+
+/** A job that this tab has started, and whose outcome the user has not dismissed yet. */
+export interface Announcement {
+  node: string;
+  id: number;
+  title: string;
+}
+
+const KEY = 'safekit.jobs';
+
+const announcements = store(JSON.parse(sessionStorage.getItem(KEY) ?? '[]') as Announcement[]);
+
+export const useAnnouncements = announcements.useValue;
+
+function keep(all: Announcement[]) {
+  sessionStorage.setItem(KEY, JSON.stringify(all));
+  announcements.set(all);
+}
+
+export function announce(job: Announcement) {
+  keep([...announcements.get(), job]);
+}
+
+export function dismiss(job: Announcement) {
+  keep(announcements.get().filter((each) => each !== job));
+}

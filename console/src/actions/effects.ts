@@ -1,0 +1,89 @@
+import type texts from '../locales/en/actions.json';
+import { hasFailover, isActive, isIn, type ModuleView, type NodeView } from '../live/moduleView';
+import type { Action } from './action';
+
+/** What an action does to the application and to the data, as keys of the texts. */
+export interface Effects {
+  service: keyof typeof texts.service;
+  data: keyof typeof texts.data;
+  /** An outage lasts until somebody acts; a loss concerns data that clients have written. */
+  risk?: 'outage' | 'loss';
+}
+
+export function effectsOf({ kind, node }: Action, view?: ModuleView): Effects {
+  const target = view?.nodes.find((each) => each.node === node);
+  const others = view?.nodes.filter((each) => each !== target) ?? [];
+  const replicates = view?.nodes.some(({ report }) => report && report.copy !== 'none') === true;
+  const withData = (effects: Effects): Effects =>
+    replicates ? effects : { service: effects.service, data: 'none', risk: lessened(effects) };
+  switch (kind) {
+    case 'start':
+    case 'second':
+      return withData(startEffects(view?.mode, others));
+    case 'stop':
+      return withData(stopEffects(view, target, others));
+    case 'forcestop':
+      return { ...stopEffects(view, target, others), data: 'killed', risk: 'outage' };
+    case 'restart':
+      return { service: isActive(target) ? 'restart' : 'restartSecondary', data: 'none' };
+    case 'swap':
+      return withData({ service: 'swap', data: view?.report?.safe === false ? 'unsafe' : 'same' });
+    case 'prim':
+      return withData(primEffects(others));
+    case 'primforce':
+      return withData({ ...primEffects(others), data: 'forced', risk: 'loss' });
+    case 'secondFull':
+      return withData({ service: 'join', data: 'replaced', risk: 'loss' });
+    case 'startAll':
+    case 'firstStart':
+      return { service: view?.mode === 'mirror' ? 'startMirror' : 'startAll', data: 'none' };
+    case 'stopAll':
+      return { service: 'stopAll', data: 'none', risk: 'outage' };
+    case 'acknowledge':
+      return { service: 'nothing', data: 'kept' };
+    default:
+      return { service: kind, data: 'none' };
+  }
+}
+
+function lessened({ risk }: Effects): Effects['risk'] {
+  return risk && 'outage';
+}
+
+function startEffects(mode: string | undefined, others: NodeView[]): Effects {
+  if (mode !== 'mirror') return { service: 'start', data: 'none' };
+  return others.some(isActive)
+    ? { service: 'join', data: 'resync' }
+    : { service: 'startAlone', data: 'none' };
+}
+
+function primEffects(others: NodeView[]): Effects {
+  if (others.some((each) => !each.isReachable)) {
+    return { service: 'primBlind', data: 'peerUnknown', risk: 'loss' };
+  }
+  return others.some((each) => each.report?.copy === 'good')
+    ? { service: 'prim', data: 'peerChanged', risk: 'loss' }
+    : { service: 'prim', data: 'peerFollows' };
+}
+
+function stopEffects(
+  view: ModuleView | undefined,
+  target: NodeView | undefined,
+  others: NodeView[],
+): Effects {
+  const isMirror = view?.mode === 'mirror';
+  if (isIn(target, 'SECOND')) return { service: 'stopSecondary', data: 'oneCopy' };
+  if (!isActive(target)) return { service: 'stopIdle', data: 'none' };
+  if (others.some(isActive)) {
+    if (isMirror) return { service: 'stopOne', data: 'diverged', risk: 'outage' };
+    return { service: view?.mode === 'farm' ? 'stopMember' : 'stopOne', data: 'none' };
+  }
+  const secondary = others.find((each) => isIn(each, 'SECOND Ready'));
+  if (!secondary || !isIn(target, 'PRIM')) {
+    return { service: 'stopLast', data: 'none', risk: 'outage' };
+  }
+  if (!hasFailover(secondary)) return { service: 'stopNoFailover', data: 'none', risk: 'outage' };
+  return view?.report?.safe === false
+    ? { service: 'stopPrimaryUnsafe', data: 'unsafe', risk: 'outage' }
+    : { service: 'stopPrimary', data: 'oneCopy' };
+}

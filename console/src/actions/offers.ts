@@ -1,0 +1,82 @@
+import type { Schema } from '../api/types';
+import { type ModuleView, needsFirstStart } from '../live/moduleView';
+import type texts from '../locales/en/actions.json';
+import { type Action, type Kind, kindOfCommand } from './action';
+
+/** The form in which the console offers a remedy. */
+export type Offer =
+  | { action: Action }
+  | { link: keyof typeof texts.link; to: string; node: string }
+  | { command: string; node: string };
+
+/** Commands that only show something, and the pages that show the same. */
+const NODE_PAGES: Record<string, 'logs' | 'resources'> = {
+  log: 'logs',
+  'history log': 'logs',
+  waitstart: 'logs',
+  waitstate: 'logs',
+  state: 'resources',
+};
+const MODULE_PAGES: Record<string, 'timeline' | 'health' | 'quarantine'> = {
+  why: 'timeline',
+  healthcheck: 'health',
+  'quarantine list': 'quarantine',
+  'quarantine show': 'quarantine',
+};
+
+const ON_ALL_NODES: Kind[] = ['startAll', 'stopAll', 'maintenanceOn', 'maintenanceOff'];
+/** Without a node, these are meant for the node that the administrator chooses. */
+const ON_CHOSEN_NODE: Kind[] = ['start', 'stop', 'prim', 'primforce', 'second', 'secondFull'];
+/** The API does not pass these on to another node. */
+const ON_CONNECTED_NODE: Kind[] = ['export', 'exportCluster'];
+
+export function modulePath(module: string, page: string, node?: string): string {
+  const onNode = node ? `/nodes/${encodeURIComponent(node)}` : '';
+  return `/monitoring/modules/${encodeURIComponent(module)}${onNode}/${page}`;
+}
+
+/** The buttons for a step; for one that the console cannot take, its command. */
+export function offersFor(step: Schema<'Remedy'>, self: string, view?: ModuleView): Offer[] {
+  const offers = step.action && (linksFor(step, self) ?? actionsFor(step, self, view));
+  return offers ?? [{ command: step.command, node: step.node }];
+}
+
+function linksFor({ action, ...step }: Schema<'Remedy'>, self: string): Offer[] | undefined {
+  const { operation = '', module = '' } = action ?? {};
+  const node = step.node || self;
+  const link = (name: keyof typeof texts.link, to: string) => [{ link: name, to, node }];
+  if (operation === 'waitstate' && action?.arguments.state === 'SECOND') {
+    return link('replication', modulePath(module, 'replication', node));
+  }
+  const nodePage = NODE_PAGES[operation];
+  if (module && nodePage) return link(nodePage, modulePath(module, nodePage, node));
+  const modulePage = MODULE_PAGES[operation];
+  if (module && modulePage) return link(modulePage, modulePath(module, modulePage));
+  if (node !== self) return undefined;
+  if (operation === 'cluster config' || (operation === 'init' && !self)) {
+    return link('cluster', '/configuration/cluster/config');
+  }
+  return operation === 'init' ? link('modules', '/configuration/modules') : undefined;
+}
+
+function actionsFor(step: Schema<'Remedy'>, self: string, view?: ModuleView): Offer[] | undefined {
+  const { operation = '', module = '', arguments: given = {} } = step.action ?? {};
+  const { value, fullsync, id, nodes, ...unknown } = given;
+  const kind = kindOfCommand([operation, value, fullsync && 'fullsync'].filter(Boolean).join(' '));
+  const node = step.node || self;
+  // A button must do exactly what the command does.
+  if (!kind || Object.keys(unknown).length > 0) return undefined;
+  if (ON_CONNECTED_NODE.includes(kind) ? node !== self : nodes !== undefined) return undefined;
+  const on = (name: string) => ({ action: { kind, module, node: name, values: { id, nodes } } });
+  if (ON_ALL_NODES.includes(kind)) return [on('')];
+  if (!step.node && view && ON_CHOSEN_NODE.includes(kind)) {
+    return view.nodes.map((each) => on(each.node));
+  }
+  return [on(node)];
+}
+
+/** Whether the steps are those of a first start, which has a dialog of its own. */
+export function isFirstStart(steps: Schema<'Remedy'>[], view?: ModuleView): boolean {
+  const choosesPrimary = steps.some((step) => step.action?.operation === 'prim');
+  return choosesPrimary && view !== undefined && needsFirstStart(view);
+}

@@ -1,0 +1,105 @@
+import { api, result } from '../api/client';
+import { type Job, runJob } from '../api/jobs';
+import { queryClient, statusQuery } from '../api/queries';
+import type { ModuleView } from '../live/moduleView';
+import { type Action, expectedStates, stopsFirst, SWITCHES } from './action';
+import { announce } from './announcements';
+
+const accept: 'data-loss'[] = ['data-loss'];
+
+/** The argument of `api` for a node: the connected node is addressed directly. */
+export function via(node: string): string | undefined {
+  return node && node !== queryClient.getQueryData(statusQuery.queryKey)?.node ? node : undefined;
+}
+
+/**
+ * Runs an action unless the states differ from those in `seen`. Returns when the action is under
+ * way, and throws if it is refused. A later outcome is announced under the title.
+ */
+export async function runAction(action: Action, seen: ModuleView | undefined, title: string) {
+  const node = via(action.node);
+  let expect = seen && expectedStates(seen);
+  if (seen && stopsFirst(action, seen)) {
+    await runJob(startJob({ ...action, kind: 'stop' }, expect), node);
+    const nodes = seen.nodes.map((each) =>
+      each.node === action.node ? { ...each, state: 'STOP' } : each,
+    );
+    expect = expectedStates({ ...seen, nodes });
+  }
+  const setting = SWITCHES.find((name) => action.kind.startsWith(name));
+  if (setting) {
+    await api(node).PUT(`/modules/{module}/settings/${setting}`, {
+      params: { path: { module: action.module } },
+      body: { value: action.kind.endsWith('On') ? 'on' : 'off', expect },
+    });
+    await queryClient.invalidateQueries(statusQuery);
+    return;
+  }
+  let report = await result(startJob(action, expect));
+  // A refusal comes before the first step, and belongs into the dialog.
+  while (report.job.state === 'RUNNING' && report.steps.length === 0 && !report.progress) {
+    const params = { path: { id: report.job.id }, query: { wait: 1 } };
+    report = await result(api(node).GET('/actions/{id}', { params }));
+  }
+  if (report.problem) await runJob(Promise.resolve({ data: report }), node);
+  announce({ node: action.node, id: report.job.id, title });
+}
+
+function startJob(action: Action, expect: string | undefined): Promise<{ data?: Job }> {
+  const { kind, module, values = {} } = action;
+  const client = api(via(action.node));
+  const params = { path: { module } };
+  const plain = { params, body: { expect } };
+  switch (kind) {
+    case 'start':
+    case 'stop':
+    case 'restart':
+    case 'forcestop':
+    case 'swap':
+    case 'prim':
+    case 'second':
+      return client.POST(`/modules/{module}/actions/${kind}`, plain);
+    case 'primforce':
+      return client.POST('/modules/{module}/actions/primforce', {
+        params,
+        body: { expect, accept },
+      });
+    case 'secondFull':
+      return client.POST('/modules/{module}/actions/second', {
+        params,
+        body: { expect, accept, fullSync: true },
+      });
+    case 'startAll':
+      return client.POST('/modules/{module}/actions/start-all', plain);
+    case 'stopAll':
+      return client.POST('/modules/{module}/actions/stop-all', plain);
+    case 'maintenanceOn':
+      return client.POST('/modules/{module}/maintenance/on', {
+        params,
+        body: { expect, duration: values.duration, reason: values.reason || undefined },
+      });
+    case 'maintenanceOff':
+      return client.POST('/modules/{module}/maintenance/off', plain);
+    case 'acknowledge':
+      return client.POST('/modules/{module}/quarantine/acknowledge', {
+        params,
+        body: { expect, id: values.id },
+      });
+    case 'config':
+      return client.POST('/modules/{module}/config/apply-local', plain);
+    case 'export':
+      return client.POST('/modules/{module}/config/apply', {
+        params,
+        body: { expect, nodes: values.nodes },
+      });
+    case 'exportCluster':
+      return client.POST('/cluster/config/apply', { body: { nodes: values.nodes } });
+    case 'renewCertificate':
+      return client.POST('/certificate/renew', { body: {} });
+    case 'drain':
+    case 'resume':
+      return client.POST(`/node/${kind}`);
+    default:
+      throw new Error(`The action ${kind} does not run as a job.`);
+  }
+}

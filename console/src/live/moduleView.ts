@@ -1,0 +1,143 @@
+import type { Schema } from '../api/types';
+import { type Instance, own } from './cluster';
+import type { LiveState } from './stream';
+
+type Status = Schema<'ClusterStatus'>;
+
+/** A module on one node, as the events and the status report describe it together. */
+export interface NodeView {
+  node: string;
+  /** Such as "PRIM Ready"; empty if the node has never reported. */
+  state: string;
+  since?: string;
+  /** If not, the other values are the last known ones. */
+  isReachable: boolean;
+  unreachableSince?: string;
+  /** Whether the cluster's membership, against which `expect` is checked, has lost the node. */
+  isLost: boolean;
+  report?: Schema<'ClusterStatusInstance'>;
+  /** Only the resources that are drawn, so that the others cause no rendering. */
+  resources: Record<string, string>;
+}
+
+export interface ModuleView {
+  module: string;
+  /** mirror, farm or light; empty if no reachable node has the module. */
+  mode: string;
+  nodes: NodeView[];
+  layout?: Schema<'LayoutModule'>;
+  /** Absent while the report is about other states than the current ones. */
+  report?: Pick<Schema<'ClusterStatusModule'>, 'serving' | 'safe'>;
+  /** The level of the module's worst problem. */
+  level: string;
+  /** While the event stream is interrupted: when the connected node was last heard. */
+  staleSince?: number;
+}
+
+const DRAWN =
+  /^(state\.remote$|heartbeat\.|usersetting\.|farm\..*_0$|rfs\.(degraded|rei_progress|rei_eta|unreplicated_bytes)$)/;
+
+export function moduleNames(status: Status, { cluster }: LiveState): string[] {
+  const names = new Set([
+    ...status.modules.map((each) => each.module),
+    ...Object.values(cluster).flatMap((node) => Object.keys(node.modules)),
+  ]);
+  return [...names].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+}
+
+export function moduleView(
+  module: string,
+  status: Status,
+  live: LiveState,
+  layout?: Schema<'LayoutModule'>,
+): ModuleView {
+  const report = status.modules.find((each) => each.module === module);
+  const mode = report?.mode ?? layout?.mode ?? '';
+  const names = new Set([...status.nodes.map((each) => each.node), ...Object.keys(live.cluster)]);
+  const all = [...names].map((node) => nodeView(module, node, status, live));
+  const known = all.filter((each) => each.state || each.report);
+  const isComplete = mode === 'mirror' && known.length >= 2;
+  const nodes = all.filter(
+    (each) =>
+      known.includes(each) ||
+      (!isComplete && !each.isReachable && layout?.nodes.includes(each.node)),
+  );
+  const isCurrent = nodes.every((each) =>
+    each.isReachable ? !each.report?.state || reported(each.report) === each.state : !each.report,
+  );
+  const matter = status.matters.find((each) => each.module === module);
+  return {
+    module,
+    mode,
+    nodes,
+    layout,
+    report: report && isCurrent ? { serving: report.serving, safe: report.safe } : undefined,
+    level: matter?.level ?? 'well',
+    staleSince: live.staleSince,
+  };
+}
+
+function nodeView(module: string, node: string, status: Status, live: LiveState): NodeView {
+  const source = own(live.cluster, node);
+  const instance = own(source?.modules, module);
+  const report = status.modules
+    .find((each) => each.module === module)
+    ?.nodes.find((each) => each.node === node);
+  const isLost = status.nodes.some((each) => each.node === node && !each.heard);
+  const isCutOff = source?.link === 'UNREACHABLE';
+  return {
+    node,
+    state: instance?.state || (report ? reported(report) : ''),
+    since: instance?.state ? instance.since : undefined,
+    isReachable: !isLost && !isCutOff,
+    unreachableSince: isCutOff ? source.since : undefined,
+    isLost,
+    report,
+    resources: drawnResources(instance),
+  };
+}
+
+function reported({ state, substate }: Schema<'ClusterStatusInstance'>): string {
+  return `${state} ${substate}`.trim();
+}
+
+function drawnResources(instance?: Instance): Record<string, string> {
+  const drawn = Object.entries(instance?.resources ?? {}).filter(([name]) => DRAWN.test(name));
+  return Object.fromEntries(drawn.map(([name, { value }]) => [name, value]));
+}
+
+/** Whether the node is known to have one of these states, such as "STOP" or "PRIM Ready". */
+export function isIn(node: NodeView | undefined, ...states: string[]): boolean {
+  return node?.isReachable === true && states.some((state) => node.state.startsWith(state));
+}
+
+/** Whether the node has the role in which it runs the application. */
+export function isActive(node: NodeView | undefined): boolean {
+  return isIn(node, 'PRIM', 'ALONE', 'UP');
+}
+
+export function isChanging(node: NodeView): boolean {
+  return node.isReachable && node.state.endsWith(' Transient');
+}
+
+/** Whether this secondary would take over by itself. */
+export function hasFailover({ resources }: NodeView): boolean {
+  return resources['usersetting.failover'] !== 'off' && !isInMaintenance({ resources });
+}
+
+export function isInMaintenance({ resources }: Pick<NodeView, 'resources'>): boolean {
+  return resources['usersetting.maintenance'] === 'on';
+}
+
+/** Whether an administrator still has to say which node of a mirror has the data. */
+export function needsFirstStart({ mode, nodes }: ModuleView): boolean {
+  return (
+    mode === 'mirror' &&
+    nodes.some((each) => each.report?.copy === 'new') &&
+    nodes.every((each) => !isActive(each) && (!each.report || each.report.copy === 'new'))
+  );
+}
+
+export function nodeNames(nodes: NodeView[]): string[] {
+  return nodes.map((each) => each.node);
+}

@@ -1,0 +1,138 @@
+import { Progress } from '@patternfly/react-core';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Schema } from '../api/types';
+import type { ModuleView } from '../live/moduleView';
+import { formatBytes, formatDuration, formatList } from '../ui/format';
+import { heartbeatOf, replicationOf } from './links';
+import { NodeTile, VirtualIps } from './NodeTile';
+import type { Tone } from './summary';
+import { ToneIcon } from './ToneIcon';
+import './diagrams.css';
+
+interface Props {
+  view: ModuleView;
+  self: string;
+}
+
+/** Two nodes, which keep their places, with the replication and the heartbeats between them. */
+export function MirrorDiagram({ view, self }: Props) {
+  const [first, second] = view.nodes.map((node) => (
+    <NodeTile key={node.node} view={view} target={node} self={self} />
+  ));
+  return (
+    <div className="sk-mirror">
+      {first}
+      <ul className="sk-wires">
+        {view.layout?.replication && <ReplicationWire view={view} />}
+        {view.layout?.heartbeats.map((each) => (
+          <HeartbeatWire key={each.ident} view={view} heartbeat={each} />
+        ))}
+      </ul>
+      {second}
+    </div>
+  );
+}
+
+/** Any number of nodes side by side; those of a farm below their common virtual IP addresses. */
+export function FarmDiagram({ view, self }: Props) {
+  const { t } = useTranslation('monitoring');
+  const { layout } = view;
+  const isBalanced = view.mode === 'farm' && layout !== undefined && layout.virtualIps.length > 0;
+  return (
+    <div className="sk-farm" data-balanced={isBalanced || undefined}>
+      {isBalanced && (
+        <div className="sk-farm__address">
+          {t('node.virtualIp', { count: layout.virtualIps.length })}
+          <VirtualIps
+            view={view}
+            isLive={view.nodes.some((each) => each.state === 'UP Ready' && each.isReachable)}
+          />
+        </div>
+      )}
+      <div className="sk-farm__nodes">
+        {view.nodes.map((node) => (
+          <NodeTile key={node.node} view={view} target={node} self={self} />
+        ))}
+      </div>
+      {layout && layout.farmLans.length > 0 && (
+        <p className="sk-subtle">
+          {t('heartbeat.farm', {
+            count: layout.farmLans.length,
+            lans: formatList(layout.farmLans),
+          })}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function ReplicationWire({ view }: { view: ModuleView }) {
+  const { t } = useTranslation('monitoring');
+  const { key, tone, source, percent, secondsLeft, backlog } = replicationOf(view);
+  const target = view.nodes.find((each) => each.node !== source)?.node;
+  const direction = source && (source === view.nodes[0]?.node ? 'forward' : 'backward');
+  return (
+    <Wire
+      view={view}
+      tone={tone}
+      direction={direction}
+      name={source ? t('replication.from', { target }) : t('replication.title')}
+      state={t(`replication.state.${key}`)}
+    >
+      {percent !== undefined && (
+        <Progress
+          size="sm"
+          value={percent}
+          measureLocation="outside"
+          aria-label={t('replication.progress')}
+        />
+      )}
+      {secondsLeft !== undefined && secondsLeft > 0 && (
+        <div>{t('timeLeft', { ns: 'common', time: formatDuration(secondsLeft) })}</div>
+      )}
+      {backlog !== undefined && backlog > 0 && (
+        <div>{t('replication.backlog', { bytes: formatBytes(backlog) })}</div>
+      )}
+    </Wire>
+  );
+}
+
+function HeartbeatWire(props: { view: ModuleView; heartbeat: Schema<'LayoutHeartbeat'> }) {
+  const { t } = useTranslation('monitoring');
+  const { ident, lan, resource } = props.heartbeat;
+  const { key, tone, node } = heartbeatOf(props.view, resource);
+  return (
+    <Wire
+      view={props.view}
+      tone={tone}
+      name={t(ident === lan || !lan ? 'heartbeat.title' : 'heartbeat.onLan', { ident, lan })}
+      state={t(`heartbeat.state.${key}`, { node })}
+    />
+  );
+}
+
+interface WireProps {
+  view: ModuleView;
+  name: string;
+  state: string;
+  tone: Tone;
+  direction?: string;
+  children?: ReactNode;
+}
+
+function Wire({ view, name, state, direction, children, ...props }: WireProps) {
+  const tone = view.staleSince === undefined ? props.tone : 'neutral';
+  return (
+    <li className="sk-wire" data-tone={tone}>
+      <div className="sk-wire__text">
+        <span className="sk-subtle">{name}</span>{' '}
+        <span className="sk-wire__state">
+          <ToneIcon tone={tone} /> {state}
+        </span>
+      </div>
+      <div className="sk-wire__line" data-direction={direction} />
+      {children}
+    </li>
+  );
+}

@@ -1,0 +1,188 @@
+import { Label, Progress } from '@patternfly/react-core';
+import NetworkIcon from '@patternfly/react-icons/dist/esm/icons/network-wired-icon';
+import ServerIcon from '@patternfly/react-icons/dist/esm/icons/server-icon';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'react-router';
+import { NodeControls } from '../actions/NodeActions';
+import { modulePath } from '../actions/offers';
+import { isActive, isChanging, isIn, type ModuleView, type NodeView } from '../live/moduleView';
+import { StateLabel } from '../ui/StateLabel';
+import { Ago } from '../ui/Time';
+import { numberIn } from './links';
+
+const COPIES = ['new', 'good', 'same', 'old', 'mixed'] as const;
+
+interface Props {
+  view: ModuleView;
+  target: NodeView;
+}
+
+function isStale({ view, target }: Props): boolean {
+  return !target.isReachable || view.staleSince !== undefined;
+}
+
+/** The attributes by which stories and the benchmark find a node. */
+function marks(props: Props) {
+  const { view, target } = props;
+  return {
+    'data-module': view.module,
+    'data-node': target.node,
+    'data-state': target.state,
+    'data-stale': isStale(props) || undefined,
+  };
+}
+
+/** A node in a diagram. */
+export function NodeTile({ self, ...props }: Props & { self: string }) {
+  const { t } = useTranslation('monitoring');
+  const { view, target } = props;
+  const { node } = target;
+  const pages = (['logs', 'resources', 'replication'] as const).filter(
+    (page) => page !== 'replication' || view.layout?.replication,
+  );
+  return (
+    <div
+      className="sk-node"
+      role="group"
+      aria-label={node}
+      data-active={(isActive(target) && !isStale(props)) || undefined}
+      {...marks(props)}
+    >
+      <div className="sk-node__header">
+        <h4>
+          <ServerIcon /> {node}
+        </h4>
+        {node === self && <span className="sk-subtle">{t('node.connected')}</span>}
+      </div>
+      <div className="sk-node__state">
+        {!target.isReachable && <Label status="danger">{t('node.unreachable')}</Label>}
+        {(target.isReachable || target.state) && (
+          <StateLabel state={target.state} isStale={isStale(props)} />
+        )}
+      </div>
+      <dl className="sk-node__facts">
+        <Age {...props} />
+        <Facts {...props} />
+      </dl>
+      <div className="sk-page-links">
+        {pages.map((page) => (
+          <Link key={page} to={modulePath(view.module, page, node)}>
+            {t(`page.${page}`)}
+          </Link>
+        ))}
+      </div>
+      <NodeControls {...props} />
+    </div>
+  );
+}
+
+/** A node in a row of the list. */
+export function NodeCell(props: Props) {
+  const { t } = useTranslation('monitoring');
+  const { view, target } = props;
+  const lastHeard = target.unreachableSince ?? view.staleSince;
+  return (
+    <div className="sk-row__node" {...marks(props)}>
+      <Link to={modulePath(view.module, 'logs', target.node)}>{target.node}</Link>
+      {target.isReachable ? (
+        <StateLabel state={target.state} isStale={isStale(props)} />
+      ) : (
+        <Label status="danger">{t('node.unreachable')}</Label>
+      )}
+      {lastHeard !== undefined && (
+        <span className="sk-subtle">
+          <Ago at={lastHeard} />
+        </span>
+      )}
+      <NodeControls {...props} isCompact />
+    </div>
+  );
+}
+
+function Age(props: Props) {
+  const { t } = useTranslation('monitoring');
+  const { view, target } = props;
+  const time = target.isReachable ? (view.staleSince ?? target.since) : target.unreachableSince;
+  if (time === undefined) return null;
+  return (
+    <Fact term={t(isStale(props) ? 'node.lost' : 'node.changed')}>
+      <Ago at={time} />
+    </Fact>
+  );
+}
+
+function Facts(props: Props) {
+  const { t } = useTranslation('monitoring');
+  const { view, target } = props;
+  const { layout } = view;
+  const copy = COPIES.find((each) => each === target.report?.copy);
+  const rule = isIn(target, 'WAIT NotReady') && target.report?.rule;
+  return (
+    <>
+      {layout?.replication && (
+        <Fact term={t('node.data')}>{t(`copy.${(target.isReachable && copy) || 'unknown'}`)}</Fact>
+      )}
+      {view.mode !== 'farm' && layout && layout.virtualIps.length > 0 && (
+        <Fact term={t('node.virtualIp', { count: layout.virtualIps.length })}>
+          <Address {...props} />
+        </Fact>
+      )}
+      {layout?.groups.map(({ name, resource }) => (
+        <Fact
+          key={name}
+          term={layout.groups.length > 1 ? t('node.shareOf', { name }) : t('node.share')}
+        >
+          <Share {...props} resource={resource} />
+        </Fact>
+      ))}
+      {rule && (
+        <Fact term={t('node.rule')}>
+          {t(`rule.${rule}`, { defaultValue: t('node.ownRule', { rule }) })}
+        </Fact>
+      )}
+    </>
+  );
+}
+
+/** No event reports where an address is: it follows from the role, once that is reached. */
+function Address({ view, target }: Props) {
+  const { t } = useTranslation('monitoring');
+  if (isActive(target)) return <VirtualIps view={view} isLive={!isChanging(target)} />;
+  return (
+    <span className="sk-subtle">{t(target.isReachable ? 'node.notHere' : 'copy.unknown')}</span>
+  );
+}
+
+export function VirtualIps({ view, isLive }: { view: ModuleView; isLive: boolean }) {
+  const color = isLive && view.staleSince === undefined ? 'blue' : 'grey';
+  return view.layout?.virtualIps.map(({ address }) => (
+    <Label key={address} color={color} isCompact icon={<NetworkIcon />}>
+      {address}
+    </Label>
+  ));
+}
+
+function Share({ resource, ...props }: Props & { resource: string }) {
+  const { t } = useTranslation('monitoring');
+  const { target } = props;
+  const percent = isActive(target) ? numberIn(target.resources[resource]) : 0;
+  if (!target.isReachable || percent === undefined) return t('copy.unknown');
+  return (
+    <Progress
+      size="sm"
+      value={percent}
+      measureLocation="outside"
+      aria-label={t('node.shareLabel', { node: target.node })}
+    />
+  );
+}
+
+function Fact({ term, children }: { term: string; children: ReactNode }) {
+  return (
+    <>
+      <dt>{term}</dt>
+      <dd>{children}</dd>
+    </>
+  );
+}

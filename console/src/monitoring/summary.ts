@@ -1,0 +1,70 @@
+import {
+  hasFailover,
+  isActive,
+  isChanging,
+  isIn,
+  type ModuleView,
+  needsFirstStart,
+  nodeNames,
+  type NodeView,
+} from '../live/moduleView';
+import type texts from '../locales/en/monitoring.json';
+
+export type Tone = 'success' | 'warning' | 'danger' | 'info' | 'neutral';
+
+/** Who runs the application and who can take over, as the key of a sentence and its nodes. */
+export interface Summary {
+  key: keyof typeof texts.summary;
+  tone: Tone;
+  active: string[];
+  others: string[];
+}
+
+export function summaryOf(view: ModuleView): Summary {
+  const active = view.nodes.filter(isActive);
+  const others = view.nodes.filter((each) => !isActive(each));
+  const [key, tone] =
+    active.length === 0
+      ? withoutActiveNode(view)
+      : view.mode === 'mirror'
+        ? ofMirror(view, active, others)
+        : ofFarm(view, active, others);
+  return { key, tone, active: nodeNames(active), others: nodeNames(others) };
+}
+
+type Choice = [Summary['key'], Tone];
+
+function withoutActiveNode(view: ModuleView): Choice {
+  if (view.nodes.some(isChanging)) return ['changing', 'info'];
+  if (view.nodes.some((each) => !each.isReachable)) return ['unknown', 'danger'];
+  if (needsFirstStart(view)) return ['neverStarted', 'neutral'];
+  const isMeant = view.level !== 'down' && view.nodes.every((each) => isIn(each, 'STOP'));
+  return isMeant ? ['stopped', 'neutral'] : ['down', 'danger'];
+}
+
+/** A node can keep its role while its application is down, as during maintenance. */
+function isFailing(view: ModuleView, node: NodeView): boolean {
+  return !isChanging(node) && view.report?.serving.includes(node.node) === false;
+}
+
+function ofMirror(view: ModuleView, active: NodeView[], others: NodeView[]): Choice {
+  const [primary] = active;
+  const [peer] = others;
+  if (!primary || active.length > 1) return ['splitBrain', 'danger'];
+  if (isChanging(primary)) return ['changingOn', 'info'];
+  if (isFailing(view, primary)) return ['failing', 'danger'];
+  if (!peer) return ['single', 'warning'];
+  if (!peer.isReachable) return ['peerUnreachable', 'warning'];
+  if (isIn(peer, 'SECOND Transient') && isIn(primary, 'ALONE')) return ['resyncing', 'info'];
+  if (!isIn(peer, 'SECOND Ready') || !isIn(primary, 'PRIM')) return ['noStandby', 'warning'];
+  if (view.report?.safe === false) return ['unsafe', 'warning'];
+  return hasFailover(peer) ? ['protected', 'success'] : ['noFailover', 'warning'];
+}
+
+function ofFarm(view: ModuleView, active: NodeView[], others: NodeView[]): Choice {
+  if (active.every(isChanging)) return ['changingOn', 'info'];
+  if (active.every((each) => isFailing(view, each))) return ['failing', 'danger'];
+  if (active.some((each) => isFailing(view, each))) return ['partlyFailing', 'warning'];
+  if (others.length > 0) return ['partly', 'warning'];
+  return [view.mode === 'farm' && active.length > 1 ? 'shared' : 'running', 'success'];
+}

@@ -1,0 +1,95 @@
+import type { Schema } from '../api/types';
+import { isActive, isChanging, isIn, type ModuleView } from '../live/moduleView';
+import type { Tone } from './summary';
+
+type Matter = Schema<'ClusterStatusFinding'>;
+
+/** A node of a mirror that sees its peer in another state than the peer itself reports. */
+export interface Disagreement {
+  module: string;
+  node: string;
+  peer: string;
+  seen: string;
+  reported: string;
+}
+
+/** Each transition has short ones, so only those that last mean something. */
+export function disagreementsOf({ module, mode, nodes }: ModuleView): Disagreement[] {
+  const settled = nodes.filter(
+    (each) => each.isReachable && each.state && !isChanging(each) && !isIn(each, 'STOP'),
+  );
+  if (mode !== 'mirror' || settled.length !== 2) return [];
+  return settled.flatMap(({ node, resources }, index) => {
+    const seen = resources['state.remote'];
+    const peer = settled[1 - index];
+    return peer && seen && seen !== peer.state
+      ? [{ module, node, peer: peer.node, seen, reported: peer.state }]
+      : [];
+  });
+}
+
+export function hasSplitBrain({ mode, nodes }: ModuleView): boolean {
+  return (
+    mode === 'mirror' && nodes.filter((each) => isActive(each) && !isChanging(each)).length > 1
+  );
+}
+
+/** What has a banner is listed again only if there is more to do than to end it. */
+export function problemsOf(matters: Matter[]): Matter[] {
+  return matters.filter(({ suspension, steps }) => !suspension || steps.length > 1);
+}
+
+export interface Verdict {
+  key:
+    | 'stale'
+    | 'splitBrain'
+    | 'disagreement'
+    | 'down'
+    | 'critical'
+    | 'attention'
+    | 'planned'
+    | 'checking'
+    | 'well';
+  tone: Tone;
+  /** The modules that the headline names. */
+  modules?: string[];
+  count?: number;
+}
+
+interface Facts {
+  status: Schema<'ClusterStatus'>;
+  modules: ModuleView[];
+  disagreements: Disagreement[];
+  /** Whether the events or the status report have stopped arriving. */
+  isStale: boolean;
+}
+
+export function verdictOf({ status, modules, disagreements, isStale }: Facts): Verdict {
+  const about = (key: Verdict['key'], names: string[]): Verdict => {
+    const distinct = [...new Set(names)];
+    return { key, tone: 'danger', modules: distinct, count: distinct.length };
+  };
+  const names = (items: { module: string }[]) => items.map((each) => each.module);
+  if (isStale) return { key: 'stale', tone: 'neutral' };
+  const split = modules.filter(hasSplitBrain);
+  if (split.length > 0) return about('splitBrain', names(split));
+  if (disagreements.length > 0) return about('disagreement', names(disagreements));
+  const count = problemsOf(status.matters).filter((each) => each.level !== 'well').length;
+  if (status.level === 'down') {
+    const down = status.modules.filter(
+      ({ module, serving, known }) =>
+        known &&
+        serving.length === 0 &&
+        status.matters.some((each) => each.module === module && each.level === 'down'),
+    );
+    return down.length > 0
+      ? about('down', names(down))
+      : { key: 'critical', tone: 'danger', count };
+  }
+  if (status.level !== 'well') {
+    return { key: count > 0 ? 'attention' : 'planned', tone: 'warning', count };
+  }
+  // The next report can take seconds, and the events are already ahead of this one.
+  const isCurrent = modules.every((each) => each.report);
+  return isCurrent ? { key: 'well', tone: 'success' } : { key: 'checking', tone: 'info' };
+}
