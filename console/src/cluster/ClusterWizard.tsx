@@ -112,7 +112,7 @@ function Stepper({ current }: { current: number }) {
   }, [current]);
   return (
     <div ref={top} tabIndex={-1} className="sk-cluster-steps">
-      <ProgressStepper aria-label={t('wizard.steps')} isCenterAligned>
+      <ProgressStepper aria-label={t('wizard.steps')} isCenterAligned className="pf-m-horizontal">
         {STEPS.map((step, index) => (
           <ProgressStep
             key={step}

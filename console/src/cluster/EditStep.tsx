@@ -1,7 +1,7 @@
-import { Alert, Button, Flex, Stack, Switch } from '@patternfly/react-core';
+import { Alert, Button, Flex, Stack, ToggleGroup, ToggleGroupItem } from '@patternfly/react-core';
 import PlusIcon from '@patternfly/react-icons/dist/esm/icons/plus-circle-icon';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { useId, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { encodeText } from '../api/base64';
 import { api, result } from '../api/client';
@@ -50,7 +50,6 @@ function useValidation(text: string) {
 export function EditStep(props: Props) {
   const { text, machine, refused, onChange } = props;
   const { t } = useTranslation('cluster');
-  const id = useId();
   const draft = readDraft(text);
   const [isXml, setXml] = useState(!draft.root);
   const [isReloading, setReloading] = useState(false);
@@ -60,7 +59,6 @@ export function EditStep(props: Props) {
   const checked = refused ? { text, findings: refused } : validation.data;
   const placed = checked ? placeFindings(checked.text, checked.findings) : [];
   const isIncomplete = !isXml && hasEmptyField(draft);
-  const error = props.error ?? validation.error;
   const form: FormState = {
     ...props,
     draft,
@@ -70,9 +68,20 @@ export function EditStep(props: Props) {
   };
   return (
     <Stack hasGutter onBlur={() => setFinished(text)}>
-      <Flex justifyContent={{ default: 'justifyContentSpaceBetween' }} gap={{ default: 'gapMd' }}>
+      <Flex
+        alignItems={{ default: 'alignItemsCenter' }}
+        justifyContent={{ default: 'justifyContentSpaceBetween' }}
+        gap={{ default: 'gapMd' }}
+      >
         <p>{t('edit.introduction')}</p>
-        <Switch id={id} label={t('edit.xml')} isChecked={isXml} onChange={(_, on) => setXml(on)} />
+        <ToggleGroup aria-label={t('edit.view')}>
+          <ToggleGroupItem
+            text={t('edit.form')}
+            isSelected={!isXml}
+            onChange={() => setXml(false)}
+          />
+          <ToggleGroupItem text={t('edit.xml')} isSelected={isXml} onChange={() => setXml(true)} />
+        </ToggleGroup>
       </Flex>
       {isXml ? (
         <CodeEditor
@@ -93,7 +102,11 @@ export function EditStep(props: Props) {
       {(refused || (isSubmitted && isIncomplete)) && (
         <Alert variant="danger" isInline isPlain role="alert" component="p" title={t('edit.fix')} />
       )}
-      {error && <ErrorAlert error={error} />}
+      {props.error ? (
+        <ErrorAlert error={props.error} />
+      ) : (
+        validation.error && <ErrorAlert error={validation.error} onRetry={validation.refetch} />
+      )}
       <Flex gap={{ default: 'gapMd' }}>
         <Button
           isLoading={props.isChecking}

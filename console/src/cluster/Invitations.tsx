@@ -1,7 +1,7 @@
 import { Card, CardBody, CardTitle, Content } from '@patternfly/react-core';
 import { useQuery } from '@tanstack/react-query';
 import { Trans, useTranslation } from 'react-i18next';
-import { api, result } from '../api/client';
+import { layoutQuery } from '../api/queries';
 import { own } from '../live/cluster';
 import { useStatus } from '../live/hooks';
 import { Command } from '../ui/Command';
@@ -19,10 +19,7 @@ interface Props {
 export function Invitations({ form, onCodes }: Props) {
   const { t } = useTranslation('cluster');
   const nodes = useStatus().data?.nodes ?? [];
-  const lans = useQuery({
-    queryKey: ['cluster-wizard', 'layout'],
-    queryFn: () => result(api().GET('/layout')),
-  }).data?.lans;
+  const lans = useQuery(layoutQuery).data?.lans;
   // A renamed node is recognized by its address.
   const isMember = ({ name, address }: Row) =>
     nodes.some(

@@ -11,7 +11,7 @@ import {
 } from '@patternfly/react-core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Link, useSearchParams } from 'react-router';
+import { Link } from 'react-router';
 import type { Schema } from '../api/types';
 import { NodeResults, type Report } from '../cluster/NodeResults';
 import { useStatus } from '../live/hooks';
@@ -36,15 +36,14 @@ export function ModulesPage() {
 
 function Modules({ status }: { status: Schema<'ClusterStatus'> }) {
   const { t } = useTranslation('modules');
-  const [search, setSearch] = useSearchParams();
   const [report, setReport] = useState<Report>();
   const nodes = useInstalled(status);
   const here = nodes.find(({ node }) => node === status.node);
   const installed = nodes.flatMap(({ modules = [] }) => modules);
   const names = [...new Set([...installed, ...status.modules].map(({ module }) => module))].sort();
-  const tab = search.get('tab') === 'new' ? 'new' : search.has('tab') ? 'installed' : undefined;
-  const shown = tab ?? (names.length > 0 ? 'installed' : 'new');
-  const select = (key: string | number) => setSearch({ tab: String(key) }, { replace: true });
+  const [tab, select] = useState<string | number>();
+  // The first tab is chosen once, so that it does not change while a dialog in it is open.
+  if (!tab && here?.modules) select(names.length > 0 ? 'installed' : 'new');
   const query = {
     data: here?.modules,
     error: here?.error ? new Error(here.error) : null,
@@ -60,7 +59,7 @@ function Modules({ status }: { status: Schema<'ClusterStatus'> }) {
       {report && <NodeResults report={report} onClose={() => setReport(undefined)} />}
       <Loaded query={query}>
         {() => (
-          <Tabs activeKey={shown} onSelect={(_, key) => select(key)} mountOnEnter unmountOnExit>
+          <Tabs activeKey={tab} onSelect={(_, key) => select(key)} mountOnEnter unmountOnExit>
             <Tab eventKey="installed" title={<TabTitleText>{t('installed')}</TabTitleText>}>
               <Stack hasGutter>
                 {names.map((module) => (

@@ -1,4 +1,5 @@
 import { useQueries } from '@tanstack/react-query';
+import { useRef } from 'react';
 import { api, result } from '../api/client';
 import { queryClient } from '../api/queries';
 import type { Schema } from '../api/types';
@@ -17,19 +18,26 @@ async function readModules(node: string): Promise<ModuleConfig[]> {
   );
 }
 
-/** Reads the modules of a node again; without a node, everything that the page shows. */
-export function refreshModules(node?: string): Promise<void> {
-  const queryKey = node === undefined ? ['modules-page'] : ['modules-page', 'node', node];
-  return queryClient.invalidateQueries({ queryKey });
+export function refreshModules(): Promise<void> {
+  return queryClient.invalidateQueries({ queryKey: ['modules-page'] });
+}
+
+/** A job on one node, such as -E, can change all of them. A burst of events causes one refresh. */
+function useRefresh() {
+  const timer = useRef<number>(undefined);
+  useEvents(({ type }) => {
+    if (type === 'LOG' || type === 'RESOURCE') return;
+    timer.current ??= window.setTimeout(() => {
+      timer.current = undefined;
+      void refreshModules();
+    }, 500);
+  });
 }
 
 /** The modules of each node. Each is asked on its own, so a dead node delays no other. */
 export function useInstalled(status: Schema<'ClusterStatus'>): NodeModules[] {
   const nodes = status.node ? status.nodes : [{ node: '', heard: true }];
-  useEvents(({ type, state, node }) => {
-    if (type === 'SYNCED' || type === 'GAP') void refreshModules();
-    if (type === 'JOB' && state !== 'RUNNING') void refreshModules(node);
-  });
+  useRefresh();
   const queries = useQueries({
     queries: nodes.map(({ node, heard }) => ({
       queryKey: ['modules-page', 'node', node],

@@ -6,7 +6,7 @@ import { expect, type Page } from '@playwright/test';
  */
 export async function newModule(page: Page, template: string, name: string): Promise<void> {
   const modules = page.url().replace(/(\/console\/en)\b.*/, '$1/configuration/modules');
-  if (page.url().split('?')[0] !== modules) await page.goto(modules);
+  if (page.url() !== modules) await page.goto(modules);
   await page.getByRole('tab', { name: 'New module' }).click();
   const file = template.replace(/(\.safe)?$/, '.safe');
   const card = file.includes('/')
