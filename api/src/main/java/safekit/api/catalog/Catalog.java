@@ -23,9 +23,9 @@ public final class Catalog {
         add(InitOperations.SUBJECT);
         add(ModuleOperations.SUBJECT);
         add(ModuleFileOperations.SUBJECT);
-        add(DraftOperations.SUBJECT);
         add(DeliveryOperations.SUBJECT);
         add(ClusterOperations.SUBJECT);
+        add(DraftOperations.SUBJECT);
         add(WebOperations.SUBJECT);
         add(CertificateOperations.SUBJECT);
         add(ReplicationOperations.SUBJECT);

@@ -38,8 +38,9 @@ public final class DraftOperations {
     public static final Parameter<String> ADDRESS =
             ClusterOperations.ADDRESS.described("an IP address or a host name");
 
+    /** A probe does not use up the code, so it must stay out of URLs and logs. */
     public static final Parameter<String> CODE =
-            Parameter.text("code")
+            Parameter.secret("code")
                     .asWord("code")
                     .described("the code that cluster invite shows there; it stays valid");
 
@@ -73,7 +74,7 @@ public final class DraftOperations {
             SUBJECT.query("module impact", Role.ADMIN, ModuleImpact.class)
                     .summary("show what applying a module's configuration would interrupt")
                     .description(
-                            "It asks the two nodes of a mirror, or else all nodes; -H names others. The exit code is 1 if the configuration has an error on this node.")
+                            "By default it asks the two nodes of a mirror, or else all nodes; -H selects the nodes. The exit code is 1 if the configuration has an error on this node.")
                     .with(Common.MODULE, SOURCE, CONTENT, KEY)
                     .is(Trait.USES_ENVIRONMENT, Trait.COORDINATES_NODES)
                     .example("safekit module impact -m db", "see whether the edits need a stop")
@@ -83,7 +84,7 @@ public final class DraftOperations {
             SUBJECT.query("module data", Role.CONTROL, ModuleData.class)
                     .summary("count the files in a mirror's replicated directories")
                     .description(
-                            "Counting ends after 5 seconds, and the answer says if it is incomplete.")
+                            "Counting ends after 5 seconds, and the result reports whether the count is complete.")
                     .with(Common.MODULE)
                     .example(
                             "safekit -H \"*\" module data -m db",

@@ -137,6 +137,25 @@ class RestApiTest extends ServiceTestBase {
     }
 
     @Test
+    void the_location_of_a_job_gets_only_a_plain_path_as_the_prefix_of_a_proxy() throws Exception {
+        daemon.answer("swap", job(JobSummary.State.RUNNING, null));
+        for (String prefix : List.of("/ha", "//other.example", "/a/..", "/a;b", "https://other")) {
+            var response =
+                    service.post(
+                            API + "/modules/db/actions/swap", "{}", "X-Forwarded-Prefix", prefix);
+            assertThat(response.headers().firstValue("Location"))
+                    .hasValue((prefix.equals("/ha") ? prefix : "") + API + "/actions/7");
+        }
+    }
+
+    @Test
+    void an_invitation_code_is_refused_in_the_url_of_a_probe() throws Exception {
+        var response = service.post(API + "/cluster/probe?address=node2&code=K7QF", "{}");
+        assertThat(problem(response, 400, Code.INVALID_ARGUMENT).toString()).contains("URL");
+        assertThat(daemon.calls("cluster probe")).isEmpty();
+    }
+
+    @Test
     void an_action_returns_its_job() throws Exception {
         daemon.answer("swap", job(JobSummary.State.RUNNING, null));
         var response =

@@ -45,6 +45,12 @@ public final class InvitedNode implements NodeSession {
         } catch (IOException e) {
             throw unreachable(address, e);
         }
+        return identify(connection, address);
+    }
+
+    /** Asks the node at the other end for its name and addresses. */
+    static InvitedNode identify(LinkConnection connection, String address)
+            throws IOException, CommandFailed {
         var reply = new StringBuilder();
         int exit =
                 connection.ask(

@@ -3,6 +3,7 @@ package safekit.node.admin.link;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
@@ -12,23 +13,32 @@ import safekit.core.bytes.Refusal;
 import safekit.core.bytes.Refused;
 import safekit.core.config.HostAddress;
 import safekit.core.config.IpAddress;
+import safekit.core.local.LocalMessage.Request;
 import safekit.core.wire.ClusterKey;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.OwnNode;
 
 /**
- * Finds out what answers at an address, with the greeting that every connection between daemons
- * begins with.
+ * Finds out what answers at an address, with the handshake of every connection between daemons. It
+ * sends neither the cluster key nor the invitation code, only the id of the key.
  */
 public final class Prober {
     private Prober() {}
+
+    /**
+     * Asks the other side something. Anyone can repeat a key's id, so only an encrypted answer
+     * proves that it has the key.
+     */
+    private interface Question {
+        NodeProbe ask(LinkConnection connection) throws IOException;
+    }
 
     /**
      * @param code an invitation code; empty for none
      * @param cluster null if this node is in none
      */
     public static NodeProbe probe(String address, String code, @Nullable Cluster cluster)
-            throws IOException, CommandFailed {
+            throws CommandFailed {
         HostAddress host = HostAddress.parse(address.strip());
         if (host == null) {
             throw new CommandFailed(
@@ -43,41 +53,57 @@ public final class Prober {
         byte[] key = cluster == null ? null : cluster.key().bytes();
         if (cluster != null && key != null) {
             int port = cluster.config().port();
-            NodeProbe found = greet(ip, port, ClusterKey.of(key));
-            boolean mayInvite =
+            NodeProbe found = asMember(ip, port, ClusterKey.of(key));
+            boolean mayBeInvited =
                     port == Invitation.PORT
                             ? found.outcome() == Outcome.SAFEADMIN
-                            : found.outcome() != Outcome.MEMBER;
-            if (!mayInvite) {
+                            : found.outcome() != Outcome.MEMBER
+                                    && found.outcome() != Outcome.SAFEADMIN;
+            if (!mayBeInvited) {
                 return found;
             }
         }
-        NodeProbe found = greet(ip, Invitation.PORT, Invitation.key(code));
-        return found.outcome() == Outcome.MEMBER ? invited(ip, code) : found;
+        return asInvited(ip, Invitation.PORT, code);
     }
 
-    private static NodeProbe invited(String ip, String code) throws IOException {
-        try (InvitedNode node = InvitedNode.connect(ip, code)) {
-            return new NodeProbe(
-                    Outcome.INVITED,
-                    "%s at %s accepts the code".formatted(node.hostName(), ip),
-                    node.hostName(),
-                    node.addresses());
-        } catch (CommandFailed expired) {
-            return NodeProbe.of(Outcome.SAFEADMIN, expired.sentence());
-        }
+    static NodeProbe asMember(String ip, int port, ClusterKey key) {
+        return connect(
+                ip,
+                port,
+                key,
+                connection -> {
+                    // A member refuses this request, which is an answer too.
+                    int _ = connection.ask(Request.of("root", Invitation.WHO), _ -> {});
+                    return NodeProbe.of(Outcome.MEMBER, ip + " is a node of this cluster");
+                });
     }
 
-    /** The outcome is MEMBER if the other side has this key. */
-    static NodeProbe greet(String ip, int port, ClusterKey key) {
+    static NodeProbe asInvited(String ip, int port, String code) {
+        // Anyone could derive the key of an empty code.
+        ClusterKey key = Invitation.key(code.isBlank() ? UUID.randomUUID().toString() : code);
+        return connect(
+                ip,
+                port,
+                key,
+                connection -> {
+                    try (InvitedNode node = InvitedNode.identify(connection, ip)) {
+                        return new NodeProbe(
+                                Outcome.INVITED,
+                                "%s at %s accepts the code".formatted(node.hostName(), ip),
+                                node.hostName(),
+                                node.addresses());
+                    } catch (CommandFailed expired) {
+                        return NodeProbe.of(Outcome.SAFEADMIN, expired.sentence());
+                    }
+                });
+    }
+
+    private static NodeProbe connect(String ip, int port, ClusterKey key, Question question) {
         String where = "%s, TCP port %d".formatted(ip, port);
-        try (var _ =
-                LinkConnection.to(
-                        new InetSocketAddress(ip, port),
-                        key,
-                        OtherNodes.TO_CONNECT,
-                        OtherNodes.TO_CONNECT)) {
-            return NodeProbe.of(Outcome.MEMBER, ip + " is a node of this cluster");
+        var target = new InetSocketAddress(ip, port);
+        try (LinkConnection connection =
+                LinkConnection.to(target, key, OtherNodes.TO_CONNECT, OtherNodes.TO_CONNECT)) {
+            return question.ask(connection);
         } catch (Refused refused) {
             return refused.reason() == Refusal.Reason.WRONG_KEY
                     ? NodeProbe.of(
