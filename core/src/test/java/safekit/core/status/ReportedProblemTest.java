@@ -71,6 +71,16 @@ class ReportedProblemTest {
     }
 
     @Test
+    void a_suspension_is_one_last_field_which_earlier_versions_skip() {
+        var plain = problem(Level.ATTENTION, "in maintenance", Impact.NONE);
+        var sent = plain.about(new Suspension("maintenance", 60, 120, "alice", "disks; fans"));
+        assertThat(ReportedProblem.parse(sent.print())).isEqualTo(sent);
+        assertThat(sent.print())
+                .isEqualTo(plain.print() + "\tsuspension=maintenance;60;120;alice;disks; fans");
+        assertThat(ReportedProblem.parse(plain.print() + "\tlater=1")).isEqualTo(plain);
+    }
+
+    @Test
     void a_member_is_read_back_and_unknown_lines_are_skipped() {
         var stopped = problem(Level.DOWN, "redis is down", Impact.NOT_SERVING);
         Member member = member("node1", ModuleState.PRIM, List.of(stopped));

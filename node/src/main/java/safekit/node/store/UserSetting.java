@@ -25,13 +25,13 @@ public record UserSetting(Path file) {
     /** The switch of {@code safekit errd}. */
     public static final String ERRD = "errd";
 
-    private static final List<String> RESET_BY_CONFIG = List.of(FAILOVER, CHECKER, ERRD);
-
     /** The switch of {@code safekit boot}. */
     public static final String BOOT = "boot";
 
     /** The names of all switches. */
     public static final List<String> ALL = List.of(FAILOVER, CHECKER, ERRD, BOOT);
+
+    private static final List<String> RESET_BY_CONFIG = List.of(FAILOVER, CHECKER, ERRD);
 
     public static UserSetting of(ModuleHome module, String name) {
         return new UserSetting(module.userVar().resolve("usersetting." + name));

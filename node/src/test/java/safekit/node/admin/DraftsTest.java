@@ -117,6 +117,12 @@ class DraftsTest {
                 .contains("INVALID_CONFIGURATION", "%PATH%");
         TestNode.ok(node.runAs(Map.of("PATH", "typed"), "config", MODULE));
         assertThat(module.safeconf()).content().contains("typed");
+        assertThat(alice.code("confcheck", MODULE)).isEqualTo("INVALID_CONFIGURATION");
+
+        // Once it has been applied as literal text, a web request changes nothing about it.
+        TestNode.ok(node.run("config", MODULE));
+        assertThat(ask(Validation.class, "module validate", MODULE).valid()).isTrue();
+        assertThat(alice.code("config", MODULE)).isEqualTo("OK");
     }
 
     @Test
@@ -155,7 +161,9 @@ class DraftsTest {
                         ClusterImpact.AffectedModule::running,
                         ClusterImpact.AffectedModule::effect)
                 .containsExactly(tuple("mirror", true, ClusterEffect.Kind.STOPS));
-        TestNode.ok(node.run("stop", MODULE));
+        // The fake module exits without an answer.
+        node.run("stop", MODULE);
+        TestNode.ok(node.run("waitstop", MODULE));
     }
 
     @Test
@@ -263,11 +271,11 @@ class DraftsTest {
                         alice.code(
                                 "module file write",
                                 MODULE,
-                                "name=bin/program",
+                                "name=bin/request.txt",
                                 "expect=none",
-                                content("\0\r\n")))
+                                content("GET /\r\n")))
                 .isEqualTo("OK");
-        assertThat(module.current().resolve("bin/program")).hasSize(3);
+        assertThat(module.current().resolve("bin/request.txt")).hasSize(7);
         assertThat(alice.code("module file read", MODULE, "name=conf/userconfig.xml"))
                 .isEqualTo("OK");
         assertThat(ask(ConfigInfo.class, "confinfo", MODULE).active()).isNull();

@@ -101,7 +101,7 @@ final class MacroExpansion {
         if (known == null) {
             findings.warning(
                     attribute.valueAt(),
-                    "%" + name + "% is not defined" + UndefinedVariables.KEPT,
+                    "%" + name + "%" + UndefinedVariables.KEPT,
                     UndefinedVariables.WHY,
                     Spelling.hint(name, macros.keySet()));
         }

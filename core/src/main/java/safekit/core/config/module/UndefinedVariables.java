@@ -9,30 +9,36 @@ import safekit.core.config.Severity;
  * The findings about a {@code %NAME%} that nothing defines. On the command line that is a warning.
  * A web request has no environment, so there it is an error: the value may have come from the
  * environment of whoever applied the file last.
+ *
+ * @param applied the expanded text of the active configuration; empty without one. A name that it
+ *     still contains, as in {@code date +%Y%m%d}, has had no value and remains a warning
  */
-public final class UndefinedVariables {
+public record UndefinedVariables(String applied) {
     /** The explanation by which these warnings are recognized. */
     static final String WHY = "no macro and no environment variable has this name";
 
-    static final String KEPT = " and is kept as it is";
+    /** Follows the name in such a warning. */
+    static final String KEPT = " is not defined and is kept as it is";
 
-    private UndefinedVariables() {}
-
-    /** The same findings, with an error in place of each warning about an undefined name. */
-    public static List<Finding> asErrors(List<Finding> findings) {
-        return findings.stream().map(each -> isOne(each) ? asError(each) : each).toList();
+    /** The same findings, with errors in place of the warnings about undefined names. */
+    public List<Finding> asErrors(List<Finding> findings) {
+        return findings.stream().map(each -> isRefused(each) ? asError(each) : each).toList();
     }
 
     /** An error for each name in this userconfig.xml that only an environment could define. */
-    public static List<Finding> in(String file, String text) {
+    public List<Finding> in(String file, String text) {
         return ModuleReader.read(file, text, Map.of()).findings().stream()
-                .filter(UndefinedVariables::isOne)
+                .filter(this::isRefused)
                 .map(UndefinedVariables::asError)
                 .toList();
     }
 
-    private static boolean isOne(Finding finding) {
-        return finding.why().equals(WHY);
+    private boolean isRefused(Finding finding) {
+        return finding.why().equals(WHY) && !applied.contains(reference(finding));
+    }
+
+    private static String reference(Finding warning) {
+        return warning.what().replace(KEPT, "");
     }
 
     private static Finding asError(Finding warning) {
@@ -40,7 +46,7 @@ public final class UndefinedVariables {
                 Severity.ERROR,
                 warning.file(),
                 warning.at(),
-                warning.what().replace(KEPT, ""),
+                reference(warning) + " is not defined",
                 "no macro has this name, and a web request has no environment variables",
                 warning.howToCorrect().isEmpty()
                         ? "define it with <macro>; for a literal percent sign, use a macro whose value is %"

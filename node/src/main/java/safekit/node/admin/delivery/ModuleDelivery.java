@@ -79,7 +79,8 @@ public final class ModuleDelivery {
         if (call.caller().isWebUser()) {
             Configuration.refuseVariables(modules.required(module));
         }
-        Delivery.Content content = Delivery.Content.of(home, modules, modules.required(module));
+        Delivery.Content content =
+                Delivery.Content.of(home, modules, modules.required(module), call.environment());
         try (var run = new Run(nodes, module, content, sessions, call)) {
             if (content.mirror() && nodes.size() > 2) {
                 throw new CommandFailed(

@@ -154,10 +154,16 @@ public final class Configuration {
         return hasKey(tree) ? EditableFiles.signature(Files.readAllBytes(tree.resolve(KEY))) : "";
     }
 
-    /** Fails if the edited userconfig.xml has a {@code %NAME%} that none of its macros defines. */
+    /** The rule for {@code %NAME%} in a web request, which has no environment. */
+    public static UndefinedVariables undefinedVariables(ModuleHome module) throws IOException {
+        return new UndefinedVariables(UsedVariables.text(module.safeconf()));
+    }
+
+    /** Fails if the edited userconfig.xml has a {@code %NAME%} that needs an environment. */
     public static void refuseVariables(ModuleHome module) throws IOException, CommandFailed {
         List<Finding> errors =
-                UndefinedVariables.in("userconfig.xml", UsedVariables.text(module.userconfig()));
+                undefinedVariables(module)
+                        .in("userconfig.xml", UsedVariables.text(module.userconfig()));
         if (!errors.isEmpty()) {
             throw new CommandFailed(
                             Problem.Code.INVALID_CONFIGURATION,

@@ -51,10 +51,15 @@ public final class Delivery {
      * @param mirror whether it is a mirror, which has two nodes
      */
     public record Content(int id, Path archive, String key, boolean mirror) {
-        /** Packs the configuration that administrators edit. The caller deletes the archive. */
-        public static Content of(Home home, Modules modules, ModuleHome module)
+        /**
+         * Packs the configuration that administrators edit. The caller deletes the archive.
+         *
+         * @param environment of the caller, for macros
+         */
+        public static Content of(
+                Home home, Modules modules, ModuleHome module, Map<String, String> environment)
                 throws IOException, CommandFailed {
-            ModuleConfig edited = Configuration.readable(module, Map.of());
+            ModuleConfig edited = Configuration.readable(module, environment);
             Path sent = FileTree.createPrivateDirectory(home.var().resolve("deliveries"));
             Path file = Files.createTempFile(sent, module.name(), ".sent");
             boolean packed = false;
@@ -229,7 +234,7 @@ public final class Delivery {
      * @param archive the package that comes
      */
     public void refuseEdited(Path archive) throws IOException, CommandFailed {
-        if (!modules.isConfigured(module.name()) || !Files.exists(module.current())) {
+        if (!canHaveEdits()) {
             return;
         }
         Path draft = module.current().resolveSibling("." + module.name() + ".new");
@@ -244,8 +249,7 @@ public final class Delivery {
 
     /** Fails if files with this signature would replace unapplied edits of a configured module. */
     public void refuseEdited(String incoming) throws IOException, CommandFailed {
-        String edited = signature(module.current());
-        if (!edited.equals(active()) && !edited.equals(incoming)) {
+        if (canHaveEdits() && isEdited() && !edited().equals(incoming)) {
             throw new CommandFailed(
                             Problem.Code.CONFLICT,
                             module.current() + " was edited here and not applied")
@@ -253,9 +257,11 @@ public final class Delivery {
         }
     }
 
-    /**
-     * The signature of the edited files, as {@link #refuseEdited(String)} on another node takes it.
-     */
+    private boolean canHaveEdits() {
+        return modules.isConfigured(module.name()) && Files.exists(module.current());
+    }
+
+    /** The signature of the edited files. */
     public String edited() throws IOException {
         return signature(module.current());
     }

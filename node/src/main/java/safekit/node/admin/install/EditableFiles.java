@@ -62,17 +62,17 @@ public record EditableFiles(ModuleHome module) {
     }
 
     /**
-     * Removes a byte order mark and Windows line ends from a text file in bin, where they would
-     * break a script. Other files, including programs, are returned as they are.
+     * Removes a byte order mark and Windows line ends from a script in bin, which could not run
+     * with them. Files without a {@code #!} line, or with binary data, are returned as they are.
      */
     public static byte[] withUnixLineEnds(String name, byte[] content) {
-        String text = new String(content, StandardCharsets.ISO_8859_1);
-        if (!name.startsWith("bin/") || text.indexOf(0) >= 0) {
+        String text =
+                new String(content, StandardCharsets.ISO_8859_1)
+                        .replaceFirst("^\\xef\\xbb\\xbf", "");
+        if (!name.startsWith("bin/") || !text.startsWith("#!") || text.indexOf(0) >= 0) {
             return content;
         }
-        return text.replaceFirst("^\\xef\\xbb\\xbf", "")
-                .replace("\r\n", "\n")
-                .getBytes(StandardCharsets.ISO_8859_1);
+        return text.replace("\r\n", "\n").getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** Creates or replaces a file atomically, if it still has the expected signature. */

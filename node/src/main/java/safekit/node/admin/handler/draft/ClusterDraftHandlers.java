@@ -77,12 +77,12 @@ public record ClusterDraftHandlers(Services services, NodeQuery query) {
                 now.config().nodes().stream()
                         .map(
                                 node ->
-                                        new Drafts(query)
-                                                .ask(
-                                                        node,
-                                                        question,
-                                                        call,
-                                                        ClusterImpact.Node::unknown))
+                                        Drafts.ask(
+                                                query,
+                                                node,
+                                                question,
+                                                call,
+                                                ClusterImpact.Node::unknown))
                         .toList();
         ClusterChange change = ClusterChange.of(now.config(), parsed.usable());
         var renamed = new TreeMap<String, String>();

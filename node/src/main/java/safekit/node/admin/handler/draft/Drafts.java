@@ -16,20 +16,16 @@ import safekit.node.admin.link.NodeQuery;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Json;
 
-/** Reads the text that a request is about, and asks other nodes about it. Thread-safe. */
+/** Reads the text that a request is about, and asks other nodes about it. */
 final class Drafts {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
-
-    private final NodeQuery query;
 
     /** Makes the result for a node that gave none. */
     interface Unknown<R> {
         R of(String node, boolean reachable, String why);
     }
 
-    Drafts(NodeQuery query) {
-        this.query = query;
-    }
+    private Drafts() {}
 
     /** The text in the request, or the file that it names, or else the edited file. */
     static byte[] content(Call call, Path edited) throws IOException, CommandFailed {
@@ -46,8 +42,8 @@ final class Drafts {
     }
 
     /** Starts to ask a node, so that several can be asked at once. */
-    <R extends Record & Result> CompletableFuture<R> ask(
-            String node, Arguments<R> question, Call call, Unknown<R> unknown) {
+    static <R extends Record & Result> CompletableFuture<R> ask(
+            NodeQuery query, String node, Arguments<R> question, Call call, Unknown<R> unknown) {
         Request request = call.request(question.with(Common.OUTPUT, "json"));
         return CompletableFuture.supplyAsync(
                 () -> {

@@ -25,7 +25,6 @@ import safekit.core.config.module.ModuleContext;
 import safekit.core.config.module.PairChanges;
 import safekit.core.config.module.StaticChange;
 import safekit.core.config.module.StaticChanges;
-import safekit.core.config.module.UndefinedVariables;
 import safekit.node.admin.configure.Services;
 import safekit.node.admin.install.CheckedConfiguration;
 import safekit.node.admin.install.Configuration;
@@ -86,10 +85,14 @@ public record ModuleDraftHandlers(Services services, ModuleStates states, NodeQu
                 services.home(), context, FILE, content, scripts, call.environment());
     }
 
-    private static Validation validation(Call call, CheckedConfiguration checked) {
+    private Validation validation(Call call, CheckedConfiguration checked)
+            throws IOException, CommandFailed {
         List<Finding> findings = checked.findings();
-        return Validation.of(
-                FILE, call.caller().isWebUser() ? UndefinedVariables.asErrors(findings) : findings);
+        if (call.caller().isWebUser()) {
+            ModuleHome module = services.modules().required(call.module());
+            findings = Configuration.undefinedVariables(module).asErrors(findings);
+        }
+        return Validation.of(FILE, findings);
     }
 
     private ModuleImpact impact(Call call) throws IOException, CommandFailed {
@@ -123,8 +126,7 @@ public record ModuleDraftHandlers(Services services, ModuleStates states, NodeQu
             answers.add(
                     node.equals(own)
                             ? CompletableFuture.completedFuture(here(module, next, key, List.of()))
-                            : new Drafts(query)
-                                    .ask(node, question, call, ModuleImpact.Node::unknown));
+                            : Drafts.ask(query, node, question, call, ModuleImpact.Node::unknown));
         }
         return new ModuleImpact(validation, answers.stream().map(CompletableFuture::join).toList());
     }
@@ -151,8 +153,10 @@ public record ModuleDraftHandlers(Services services, ModuleStates states, NodeQu
         ModuleHome module = services.home().module(Modules.valid(call.module()));
         Modules modules = services.modules();
         try {
-            boolean configured = modules.isConfigured(module.name());
-            int id = configured ? modules.id(module) : call.get(DraftOperations.MODULE_ID);
+            int id =
+                    modules.isConfigured(module.name())
+                            ? modules.id(module)
+                            : call.get(DraftOperations.MODULE_ID);
             // The scripts come with the configuration, so those of this node do not count.
             CheckedConfiguration checked = check(call, call.get(DraftOperations.CONTENT), id, null);
             List<ConfigFinding> findings = ConfigFinding.of(checked.findings());
@@ -161,10 +165,7 @@ public record ModuleDraftHandlers(Services services, ModuleStates states, NodeQu
                 return refused(module, "the configuration has errors on this node", findings);
             }
             try {
-                if (configured) {
-                    new Delivery(modules, module)
-                            .refuseEdited(call.text(DraftOperations.SIGNATURE));
-                }
+                new Delivery(modules, module).refuseEdited(call.text(DraftOperations.SIGNATURE));
             } catch (CommandFailed edited) {
                 return refused(module, edited.sentence(), findings);
             }

@@ -147,6 +147,15 @@ class OpenIdLoginTest {
     }
 
     @Test
+    void theRedirectMayBeBelowThePathOfAProxy() throws Exception {
+        OpenIdLogin login = configured();
+        assertThat(login.begin("https://proxy/safekit/openid").url())
+                .contains("proxy%2Fsafekit%2Fopenid");
+        assertThatThrownBy(() -> login.begin("https://proxy/safekit/other"))
+                .isInstanceOf(CommandFailed.class);
+    }
+
+    @Test
     void aCodeFromAnotherLoginFailsThePkceCheck() throws Exception {
         OpenIdLogin login = configured();
         OpenIdRedirect mine = login.begin(REDIRECT);

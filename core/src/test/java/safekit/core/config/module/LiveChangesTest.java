@@ -1,0 +1,56 @@
+package safekit.core.config.module;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/** What a running mirror applies, and what it applies only while its secondary is stopped. */
+class LiveChangesTest {
+    private static final String XML =
+            """
+            <safe><macro name="LOOPS" value="3"/><service mode="mirror" maxloop="%LOOPS%">
+              <heart timeout="30s"><heartbeat name="front"/></heart>
+              <rfs><replicated dir="/data"/></rfs>
+            </service></safe>""";
+
+    private static ModuleConfig read(String xml) {
+        return ModuleReader.read("userconfig.xml", xml, Map.of()).usable();
+    }
+
+    private static List<String> whilePaired(String xml, boolean keyChanges) {
+        return PairChanges.between(
+                Objects.requireNonNull(read(XML).heart()),
+                Objects.requireNonNull(read(xml).heart()),
+                keyChanges);
+    }
+
+    @Test
+    void each_change_is_either_live_or_static_and_a_macro_counts_where_it_is_used() {
+        ModuleConfig next = read(XML.replace("\"3\"", "\"5\"").replace("/data", "/other"));
+
+        assertThat(StaticChanges.live(read(XML), next))
+                .extracting(StaticChange::path)
+                .containsExactly("safe/service@maxloop");
+        assertThat(StaticChanges.between(read(XML), next))
+                .extracting(StaticChange::path)
+                .containsExactly("safe/service/rfs/replicated@dir");
+    }
+
+    @Test
+    void a_pair_keeps_its_key_its_timing_and_one_heartbeat() {
+        assertThat(whilePaired(XML.replace("</heart>", "<heartbeat name='back'/></heart>"), false))
+                .isEmpty();
+        assertThat(whilePaired(XML, true)).containsExactly(PairChanges.KEY);
+        assertThat(whilePaired(XML.replace("30s", "40s"), false))
+                .singleElement()
+                .asString()
+                .contains("timeout");
+        assertThat(whilePaired(XML.replace("front", "back"), false))
+                .singleElement()
+                .asString()
+                .contains("no heartbeat");
+    }
+}
