@@ -1,13 +1,14 @@
 package safekit.lab.acceptance;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static safekit.lab.acceptance.WebClient.API;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -229,8 +230,34 @@ class RestApiTest {
         put(checker, "{\"value\":\"on\"}").hasStatus(200);
     }
 
+    @Test
+    @Order(8)
+    void both_nodes_report_the_impact_of_an_unsaved_text() {
+        JsonNode saved = read(admin, MODULE + "/config/files/conf/userconfig.xml");
+        String xml = new String(Base64.getDecoder().decode(saved.get("content").asString()), UTF_8);
+        String slower = xml.replaceFirst("<heart\\b[^>]*>", "<heart timeout=\"77s\">");
+        String body =
+                "{\"content\":\"%s\"}"
+                        .formatted(Base64.getEncoder().encodeToString(slower.getBytes(UTF_8)));
+
+        assertThat(effects(body)).containsExactly("NEEDS_SECONDARY_STOP", "NEEDS_SECONDARY_STOP");
+        assertThat(effects("{}")).containsExactly("LIVE", "LIVE");
+        assertThat(
+                        admin.post(API + "/cluster/config/impact", "{}")
+                                .hasStatus(200)
+                                .json()
+                                .get("nodes"))
+                .hasSize(2)
+                .allMatch(each -> !each.has("error") && each.get("modules").isEmpty());
+    }
+
+    private List<String> effects(String body) {
+        JsonNode impact = admin.post(MODULE + "/config/impact", body).hasStatus(200).json();
+        return impact.findValuesAsString("effect");
+    }
+
     private Response put(String path, String body) {
-        return admin.send("PUT", path, WebClient.JSON, body.getBytes(StandardCharsets.UTF_8));
+        return admin.send("PUT", path, WebClient.JSON, body.getBytes(UTF_8));
     }
 
     private static JsonNode read(WebClient client, String path) {
@@ -258,7 +285,7 @@ class RestApiTest {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void the_command_log_names_user_and_origin_and_no_file_has_a_secret() {
         anonymous
                 .with("Authorization", "Bearer " + apiKey)
@@ -281,7 +308,7 @@ class RestApiTest {
     }
 
     @Test
-    @Order(9)
+    @Order(10)
     void the_command_line_reaches_a_url_with_an_api_key() {
         // With another SAFEVAR, the command belongs to no cluster and has no daemon to ask.
         Outcome state =
@@ -292,7 +319,7 @@ class RestApiTest {
     }
 
     @Test
-    @Order(10)
+    @Order(11)
     void a_dead_node_is_reported_within_three_seconds() {
         node2.host().powerOff();
         long start = System.nanoTime();
@@ -304,7 +331,7 @@ class RestApiTest {
     }
 
     @Test
-    @Order(11)
+    @Order(12)
     void the_health_probe_answers_while_the_web_service_is_stopped() {
         node1.safekit("webserver", "stop").orThrow();
         assertThat(anonymous.isServed()).isFalse();
