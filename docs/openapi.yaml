@@ -3825,298 +3825,6 @@ paths:
                 type: string
         default:
           $ref: '#/components/responses/Problem'
-  /modules/{module}/config/validate:
-    post:
-      operationId: postModuleConfigValidate
-      tags:
-      - modules
-      summary: List the errors and warnings of a userconfig.xml
-      description: Unlike confcheck, it runs no script and does not try the load-balancing rules in the kernel. The exit code is 1 if there is an error.
-      x-role: Admin
-      x-operation: module validate
-      x-command: safekit module validate -m AM
-      parameters:
-      - name: module
-        in: path
-        required: true
-        example: db
-        description: The module
-        schema:
-          type: string
-      requestBody:
-        required: false
-        content:
-          application/json:
-            schema:
-              type: object
-              properties:
-                content:
-                  type: string
-                  contentEncoding: base64
-                  description: The text to check instead of the edited file, at most 512 KiB
-              additionalProperties: false
-            example: {}
-          application/octet-stream: {}
-        description: If the body is the file itself, put the rest in the query.
-      responses:
-        '200':
-          description: The result
-          content:
-            application/json:
-              schema:
-                $ref: '#/components/schemas/Validation'
-        default:
-          $ref: '#/components/responses/Problem'
-  /modules/{module}/config/impact:
-    post:
-      operationId: postModuleConfigImpact
-      tags:
-      - modules
-      summary: Show what applying a module's configuration would interrupt
-      description: It asks the two nodes of a mirror, or else all nodes; -H names others. The exit code is 1 if the configuration has an error on this node.
-      x-role: Admin
-      x-operation: module impact
-      x-command: safekit -H "*" module impact -m AM
-      parameters:
-      - name: module
-        in: path
-        required: true
-        example: db
-        description: The module
-        schema:
-          type: string
-      requestBody:
-        required: false
-        content:
-          application/json:
-            schema:
-              type: object
-              properties:
-                content:
-                  type: string
-                  contentEncoding: base64
-                  description: The text to check instead of the edited file, at most 512 KiB
-                key:
-                  type: string
-                  enum:
-                  - new
-                  - none
-                  description: Assume that module genkey (new) or module delkey (none) has run
-                nodes:
-                  type: string
-                  default: '*'
-                  description: The nodes, separated by commas, or * for all
-              additionalProperties: false
-            example: {}
-          application/octet-stream: {}
-        description: If the body is the file itself, put the rest in the query.
-      responses:
-        '200':
-          description: The result
-          content:
-            application/json:
-              schema:
-                $ref: '#/components/schemas/ModuleImpact'
-        default:
-          $ref: '#/components/responses/Problem'
-  /modules/{module}/data:
-    get:
-      operationId: getModuleData
-      tags:
-      - modules
-      summary: Count the files in a mirror's replicated directories
-      description: Counting ends after 5 seconds, and the answer says if it is incomplete.
-      x-role: Control
-      x-operation: module data
-      x-command: safekit module data -m AM
-      parameters:
-      - name: module
-        in: path
-        required: true
-        example: db
-        description: The module
-        schema:
-          type: string
-      responses:
-        '200':
-          description: The result
-          content:
-            application/json:
-              schema:
-                $ref: '#/components/schemas/ModuleData'
-        default:
-          $ref: '#/components/responses/Problem'
-  /vocabulary:
-    get:
-      operationId: getVocabulary
-      tags:
-      - modules
-      summary: List the elements and attributes of userconfig.xml and cluster.xml
-      x-role: Monitor
-      x-operation: module vocabulary
-      x-command: safekit module vocabulary
-      responses:
-        '200':
-          description: The result
-          content:
-            application/json:
-              schema:
-                $ref: '#/components/schemas/Vocabularies'
-        default:
-          $ref: '#/components/responses/Problem'
-  /templates/download:
-    get:
-      operationId: getTemplatesDownload
-      tags:
-      - modules
-      summary: Write a template or backup to standard output
-      description: The file may have up to 512 KiB.
-      x-role: Admin
-      x-operation: module template
-      x-command: safekit module template NAME
-      parameters:
-      - name: template
-        in: query
-        required: true
-        example: generic/mirror.safe
-        description: A name from module templates
-        schema:
-          type: string
-      responses:
-        '200':
-          description: The result
-          content:
-            application/json:
-              schema:
-                $ref: '#/components/schemas/FileContent'
-            application/octet-stream: {}
-        default:
-          $ref: '#/components/responses/Problem'
-  /cluster/config/validate:
-    post:
-      operationId: postClusterConfigValidate
-      tags:
-      - cluster
-      summary: List the errors and warnings of a cluster.xml
-      description: It looks up no host names. The exit code is 1 if there is an error.
-      x-role: Admin
-      x-operation: cluster validate
-      x-command: safekit cluster validate
-      requestBody:
-        required: false
-        content:
-          application/json:
-            schema:
-              type: object
-              properties:
-                content:
-                  type: string
-                  contentEncoding: base64
-                  description: The text to check instead of the edited file, at most 512 KiB
-              additionalProperties: false
-            example: {}
-          application/octet-stream: {}
-        description: If the body is the file itself, put the rest in the query.
-      responses:
-        '200':
-          description: The result
-          content:
-            application/json:
-              schema:
-                $ref: '#/components/schemas/Validation'
-        default:
-          $ref: '#/components/responses/Problem'
-  /cluster/config/impact:
-    post:
-      operationId: postClusterConfigImpact
-      tags:
-      - cluster
-      summary: Show what applying a cluster.xml would do to nodes and modules
-      description: The exit code is 1 if the file has an error.
-      x-role: Admin
-      x-operation: cluster impact
-      x-command: safekit cluster impact
-      requestBody:
-        required: false
-        content:
-          application/json:
-            schema:
-              type: object
-              properties:
-                content:
-                  type: string
-                  contentEncoding: base64
-                  description: The text to check instead of the edited file, at most 512 KiB
-              additionalProperties: false
-            example: {}
-          application/octet-stream: {}
-        description: If the body is the file itself, put the rest in the query.
-      responses:
-        '200':
-          description: The result
-          content:
-            application/json:
-              schema:
-                $ref: '#/components/schemas/ClusterImpact'
-        default:
-          $ref: '#/components/responses/Problem'
-  /cluster/addresses:
-    get:
-      operationId: getClusterAddresses
-      tags:
-      - cluster
-      summary: Show the host name and IP addresses of this node
-      x-role: Admin
-      x-operation: cluster addresses
-      x-command: safekit cluster addresses
-      responses:
-        '200':
-          description: The result
-          content:
-            application/json:
-              schema:
-                $ref: '#/components/schemas/NodeAddresses'
-        default:
-          $ref: '#/components/responses/Problem'
-  /cluster/probe:
-    post:
-      operationId: postClusterProbe
-      tags:
-      - cluster
-      summary: Find out whether a safeadmin answers at an address
-      description: A node that is in no cluster answers only after cluster invite.
-      x-role: Admin
-      x-operation: cluster probe
-      x-command: safekit cluster probe address
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema:
-              type: object
-              properties:
-                address:
-                  type: string
-                  description: An IP address or a host name
-                  examples:
-                  - 192.0.2.12
-                code:
-                  type: string
-                  description: The code that cluster invite shows there; it stays valid
-              required:
-              - address
-              additionalProperties: false
-            example:
-              address: 192.0.2.12
-      responses:
-        '200':
-          description: The result
-          content:
-            application/json:
-              schema:
-                $ref: '#/components/schemas/NodeProbe'
-        default:
-          $ref: '#/components/responses/Problem'
   /cluster/invite:
     post:
       operationId: postClusterInvite
@@ -4647,6 +4355,299 @@ paths:
             Location:
               schema:
                 type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/config/validate:
+    post:
+      operationId: postModuleConfigValidate
+      tags:
+      - modules
+      summary: List the errors and warnings of a userconfig.xml
+      description: Unlike confcheck, it runs no script and does not try the load-balancing rules in the kernel. The exit code is 1 if there is an error.
+      x-role: Admin
+      x-operation: module validate
+      x-command: safekit module validate -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                content:
+                  type: string
+                  contentEncoding: base64
+                  description: The text to check instead of the edited file, at most 512 KiB
+              additionalProperties: false
+            example: {}
+          application/octet-stream: {}
+        description: If the body is the file itself, put the rest in the query.
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Validation'
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/config/impact:
+    post:
+      operationId: postModuleConfigImpact
+      tags:
+      - modules
+      summary: Show what applying a module's configuration would interrupt
+      description: By default it asks the two nodes of a mirror, or else all nodes; -H selects the nodes. The exit code is 1 if the configuration has an error on this node.
+      x-role: Admin
+      x-operation: module impact
+      x-command: safekit -H "*" module impact -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                content:
+                  type: string
+                  contentEncoding: base64
+                  description: The text to check instead of the edited file, at most 512 KiB
+                key:
+                  type: string
+                  enum:
+                  - new
+                  - none
+                  description: Assume that module genkey (new) or module delkey (none) has run
+                nodes:
+                  type: string
+                  default: '*'
+                  description: The nodes, separated by commas, or * for all
+              additionalProperties: false
+            example: {}
+          application/octet-stream: {}
+        description: If the body is the file itself, put the rest in the query.
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ModuleImpact'
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/data:
+    get:
+      operationId: getModuleData
+      tags:
+      - modules
+      summary: Count the files in a mirror's replicated directories
+      description: Counting ends after 5 seconds, and the result reports whether the count is complete.
+      x-role: Control
+      x-operation: module data
+      x-command: safekit module data -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ModuleData'
+        default:
+          $ref: '#/components/responses/Problem'
+  /vocabulary:
+    get:
+      operationId: getVocabulary
+      tags:
+      - modules
+      summary: List the elements and attributes of userconfig.xml and cluster.xml
+      x-role: Monitor
+      x-operation: module vocabulary
+      x-command: safekit module vocabulary
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Vocabularies'
+        default:
+          $ref: '#/components/responses/Problem'
+  /templates/download:
+    get:
+      operationId: getTemplatesDownload
+      tags:
+      - modules
+      summary: Write a template or backup to standard output
+      description: The file may have up to 512 KiB.
+      x-role: Admin
+      x-operation: module template
+      x-command: safekit module template NAME
+      parameters:
+      - name: template
+        in: query
+        required: true
+        example: generic/mirror.safe
+        description: A name from module templates
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/FileContent'
+            application/octet-stream: {}
+        default:
+          $ref: '#/components/responses/Problem'
+  /cluster/config/validate:
+    post:
+      operationId: postClusterConfigValidate
+      tags:
+      - cluster
+      summary: List the errors and warnings of a cluster.xml
+      description: It looks up no host names. The exit code is 1 if there is an error.
+      x-role: Admin
+      x-operation: cluster validate
+      x-command: safekit cluster validate
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                content:
+                  type: string
+                  contentEncoding: base64
+                  description: The text to check instead of the edited file, at most 512 KiB
+              additionalProperties: false
+            example: {}
+          application/octet-stream: {}
+        description: If the body is the file itself, put the rest in the query.
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Validation'
+        default:
+          $ref: '#/components/responses/Problem'
+  /cluster/config/impact:
+    post:
+      operationId: postClusterConfigImpact
+      tags:
+      - cluster
+      summary: Show what applying a cluster.xml would do to nodes and modules
+      description: The exit code is 1 if the file has an error.
+      x-role: Admin
+      x-operation: cluster impact
+      x-command: safekit cluster impact
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                content:
+                  type: string
+                  contentEncoding: base64
+                  description: The text to check instead of the edited file, at most 512 KiB
+              additionalProperties: false
+            example: {}
+          application/octet-stream: {}
+        description: If the body is the file itself, put the rest in the query.
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ClusterImpact'
+        default:
+          $ref: '#/components/responses/Problem'
+  /cluster/addresses:
+    get:
+      operationId: getClusterAddresses
+      tags:
+      - cluster
+      summary: Show the host name and IP addresses of this node
+      x-role: Admin
+      x-operation: cluster addresses
+      x-command: safekit cluster addresses
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/NodeAddresses'
+        default:
+          $ref: '#/components/responses/Problem'
+  /cluster/probe:
+    post:
+      operationId: postClusterProbe
+      tags:
+      - cluster
+      summary: Find out whether a safeadmin answers at an address
+      description: A node that is in no cluster answers only after cluster invite.
+      x-role: Admin
+      x-operation: cluster probe
+      x-command: safekit cluster probe address
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                address:
+                  type: string
+                  description: An IP address or a host name
+                  examples:
+                  - 192.0.2.12
+                code:
+                  type: string
+                  format: password
+                  description: The code that cluster invite shows there; it stays valid
+              required:
+              - address
+              additionalProperties: false
+            example:
+              address: 192.0.2.12
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/NodeProbe'
         default:
           $ref: '#/components/responses/Problem'
   /webservercfg:
