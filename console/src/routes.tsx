@@ -1,4 +1,5 @@
 import type { RouteObject } from 'react-router';
+import { moduleRoute } from './module/routes';
 import { MonitoringPage } from './monitoring/MonitoringPage';
 import { LoggedInPage } from './session/LoggedInPage';
 import { RoleGuard } from './session/RoleGuard';
@@ -14,7 +15,7 @@ const pages: RouteObject[] = [
     children: [
       { index: true, Component: Home },
       { path: 'monitoring', Component: MonitoringPage },
-      // ROUTES module
+      moduleRoute,
 
       {
         path: 'configuration/cluster',

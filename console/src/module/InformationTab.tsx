@@ -1,0 +1,99 @@
+import { Title } from '@patternfly/react-core';
+import { useQuery } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { api, result } from '../api/client';
+import type { Schema } from '../api/types';
+import { own } from '../live/cluster';
+import { Fact, Facts } from './Fact';
+import { FromNode } from './FromNode';
+import { useLayout } from './layout';
+import { NodeDown } from './NodeCards';
+import { useModuleView } from './view';
+
+export function InformationTab() {
+  const { t } = useTranslation('module');
+  const { module, node, via } = useModuleView();
+  const level = useQuery({
+    queryKey: ['level of', node.name],
+    queryFn: () => result(api(node.name).GET('/level')),
+    enabled: !node.isDown,
+  });
+  // The addresses of a node matter most while it is down.
+  const source = node.isDown ? via : node;
+  const layout = useLayout(source);
+  return (
+    <>
+      <NodeDown node={node}>{t('information.down')}</NodeDown>
+      <FromNode node={node} query={level}>
+        {({ host, os, version, license }) => (
+          <Section title={t('information.server')}>
+            <Fact term={t('information.host')}>{host}</Fact>
+            <Fact term={t('information.os')}>{os}</Fact>
+            <Fact term={t('information.version')}>{version}</Fact>
+            <Fact term={t('information.license')}>{license}</Fact>
+          </Section>
+        )}
+      </FromNode>
+      <FromNode node={source} query={layout}>
+        {({ lans, modules }) => (
+          <>
+            <Section title={t('information.addresses', { node: node.name })}>
+              {lans.map(({ name, addresses }) => (
+                <Fact key={name} term={t('information.lan', { name })}>
+                  {own(addresses, node.name)}
+                </Fact>
+              ))}
+            </Section>
+            {modules
+              .filter((each) => each.module === module)
+              .map((each) => (
+                <Configuration key={each.module} layout={each} node={source.name} />
+              ))}
+          </>
+        )}
+      </FromNode>
+    </>
+  );
+}
+
+function Section({ title, children }: { title: string; children: ReactNode }) {
+  return (
+    <section className="sk-module-stack sk-module-card">
+      <Title headingLevel="h2" size="lg">
+        {title}
+      </Title>
+      <Facts>{children}</Facts>
+    </section>
+  );
+}
+
+function Configuration({ layout, node }: { layout: Schema<'LayoutModule'>; node: string }) {
+  const { t } = useTranslation('module');
+  return (
+    <Section title={t('information.configuration', { module: layout.module, node })}>
+      <Fact term={t('nodes.label')}>{layout.nodes.join(', ')}</Fact>
+      <Fact term={t('information.virtualIps')}>
+        {layout.virtualIps.map(({ address }) => address)}
+      </Fact>
+      <Fact term={t('information.heartbeats')}>
+        {layout.heartbeats.map(({ lan, replication }) =>
+          replication ? t('information.withReplication', { lan }) : lan,
+        )}
+      </Fact>
+      <Fact term={t('information.farmLans')}>{layout.farmLans}</Fact>
+      <Fact term={t('information.directories')}>{layout.replication?.directories}</Fact>
+      <Fact term={t('information.witness')}>
+        {layout.mode === 'mirror' &&
+          t(layout.witness ? 'information.configured' : 'information.notConfigured')}
+      </Fact>
+      {layout.groups.map(({ name, rules }) => (
+        <Fact key={name} term={t('information.group', { name })}>
+          {rules.map(({ protocol, port }) =>
+            t('information.rule', { protocol: protocol.toUpperCase(), port }),
+          )}
+        </Fact>
+      ))}
+    </Section>
+  );
+}

@@ -1,0 +1,110 @@
+import { Title } from '@patternfly/react-core';
+import { useQuery } from '@tanstack/react-query';
+import { useTranslation } from 'react-i18next';
+import { api, result } from '../../api/client';
+import { formatBytes } from '../../ui/format';
+import { Output } from '../../ui/Output';
+import { Time } from '../../ui/Time';
+import { FromNode } from '../FromNode';
+import { SidePanel } from '../SidePanel';
+import { useModuleView } from '../view';
+import { ALL_LEVELS, type LogLine, verboseRun } from './log';
+import { logQuery } from './queries';
+
+const MAX_LINES = 200;
+
+/** The script may still be running. */
+const OUTPUT_POLL_MS = 3_000;
+
+/** A line of the log, with the output of its script or the verbose lines that led to it. */
+export function LineDetails({ id, onClose }: { id: number; onClose: () => void }) {
+  const { t } = useTranslation('module');
+  const { module, node } = useModuleView();
+  const query = useQuery({
+    ...logQuery(module, node.name, { level: ALL_LEVELS, before: id + 1, limit: MAX_LINES }),
+    enabled: !node.isDown,
+  });
+  return (
+    <SidePanel title={t('log.selected')} onClose={onClose}>
+      <FromNode node={node} query={query}>
+        {({ lines: [line, ...earlier], more }) =>
+          line?.id === id ? (
+            <>
+              <Entries lines={[line]} />
+              {line.level === 'S' ? (
+                <ScriptOutput id={id} />
+              ) : (
+                <VerboseLines earlier={earlier} more={more} />
+              )}
+            </>
+          ) : (
+            <p>{t('log.gone')}</p>
+          )
+        }
+      </FromNode>
+    </SidePanel>
+  );
+}
+
+function Entries({ lines }: { lines: LogLine[] }) {
+  return (
+    <ul className="sk-module-entries">
+      {lines.map(({ id, time, origin, text }) => (
+        <li key={id} className="sk-log-text">
+          <small>
+            <Time at={time} milliseconds /> · {origin}
+          </small>
+          {text}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function VerboseLines({ earlier, more }: { earlier: LogLine[]; more: boolean }) {
+  const { t } = useTranslation('module');
+  const lines = verboseRun(earlier);
+  return (
+    <>
+      <Title headingLevel="h3" size="md">
+        {t('log.verboseBefore')}
+      </Title>
+      {lines.length > 0 ? (
+        <Entries lines={lines} />
+      ) : (
+        <p className="sk-subtle">{t('log.noVerbose')}</p>
+      )}
+      {more && lines.length === earlier.length && (
+        <p className="sk-subtle">{t('log.moreVerbose')}</p>
+      )}
+    </>
+  );
+}
+
+function ScriptOutput({ id }: { id: number }) {
+  const { t } = useTranslation('module');
+  const { module, node } = useModuleView();
+  const params = { path: { module, id } };
+  const query = useQuery({
+    queryKey: ['script output', module, node.name, id],
+    queryFn: () => result(api(node.name).GET('/modules/{module}/log/{id}/output', { params })),
+    enabled: !node.isDown,
+    refetchInterval: ({ state }) => state.status === 'success' && OUTPUT_POLL_MS,
+    gcTime: 0,
+  });
+  return (
+    <>
+      <Title headingLevel="h3" size="md">
+        {t('log.output')}
+      </Title>
+      <FromNode node={node} query={query}>
+        {({ text, truncated, file, size }) => (
+          <>
+            {truncated && <p>{t('log.truncated', { file, size: formatBytes(size) })}</p>}
+            {text ? <Output text={text} /> : <p className="sk-subtle">{t('log.noOutput')}</p>}
+          </>
+        )}
+      </FromNode>
+    </>
+  );
+}

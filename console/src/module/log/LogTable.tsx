@@ -1,0 +1,68 @@
+import { Button, Label } from '@patternfly/react-core';
+import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
+import { useEffect, useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Time } from '../../ui/Time';
+import type { LogLine } from './log';
+
+const COLORS = {
+  C: 'red',
+  E: 'blue',
+  U: 'purple',
+  S: 'teal',
+  I: 'grey',
+  W: 'grey',
+  D: 'grey',
+} as const;
+
+interface Props {
+  lines: LogLine[];
+  selected?: number;
+  onSelect: (id: number) => void;
+}
+
+export function LogTable({ lines, selected, onSelect }: Props) {
+  const { t } = useTranslation('module');
+  const table = useRef<HTMLTableElement>(null);
+  // A link may select a line that is further down.
+  useEffect(() => {
+    table.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' });
+  }, []);
+  return (
+    <Table
+      ref={table}
+      role="table"
+      variant="compact"
+      gridBreakPoint=""
+      className="sk-module-table"
+      aria-label={t('log.lines')}
+    >
+      <Thead noWrap>
+        <Tr>
+          <Th>{t('column.date')}</Th>
+          <Th>{t('column.origin')}</Th>
+          <Th>{t('column.type')}</Th>
+          <Th>{t('column.message')}</Th>
+        </Tr>
+      </Thead>
+      <Tbody>
+        {lines.map(({ id, time, origin, level, text }) => (
+          <Tr key={id} aria-current={id === selected || undefined} onClick={() => onSelect(id)}>
+            <Td>
+              <Button variant="link" isInline>
+                <Time at={time} />
+              </Button>
+            </Td>
+            <Td modifier="nowrap">{origin}</Td>
+            <Td modifier="nowrap">
+              <Label isCompact color={COLORS[level]}>
+                {t(`log.level.${level}`)}
+              </Label>
+            </Td>
+            <Td className="sk-module-main sk-log-text">{text}</Td>
+          </Tr>
+        ))}
+      </Tbody>
+    </Table>
+  );
+}

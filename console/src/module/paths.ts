@@ -1,0 +1,24 @@
+export const NODE_TABS = ['logs', 'resources', 'replication', 'information'] as const;
+export const MODULE_TABS = ['timeline', 'health', 'quarantine', 'whatif'] as const;
+
+export type Tab = (typeof NODE_TABS)[number] | (typeof MODULE_TABS)[number];
+
+/** A tab of the whole module keeps the node in its query, for the way back. */
+export function tabPath(module: string, node: string, tab: Tab): string {
+  const base = '/monitoring/modules/' + encodeURIComponent(module);
+  return NODE_TABS.some((each) => each === tab)
+    ? `${base}/nodes/${encodeURIComponent(node)}/${tab}`
+    : `${base}/${tab}?${new URLSearchParams({ node })}`;
+}
+
+/** How many later lines, verbose ones included, are shown above a line that a link selects. */
+const LINES_AFTER = 20;
+
+/** The log around one of its lines, or else up to a time. */
+export function logPath(module: string, node: string, at: { logId?: number; time: string }) {
+  const query =
+    at.logId === undefined
+      ? 'until=' + encodeURIComponent(at.time)
+      : `before=${at.logId + LINES_AFTER}&line=${at.logId}`;
+  return `${tabPath(module, node, 'logs')}?${query}`;
+}

@@ -1,0 +1,133 @@
+import { Button } from '@patternfly/react-core';
+import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
+import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { api, result } from '../../api/client';
+import type { Schema } from '../../api/types';
+import { Command, commandLine } from '../../ui/Command';
+import { formatBytes } from '../../ui/format';
+import { Loaded } from '../../ui/Loaded';
+import { Time } from '../../ui/Time';
+import { useModuleView } from '../view';
+
+const PAGE_FILES = 50;
+
+export function QuarantineFiles({
+  node,
+  entry,
+}: {
+  node: string;
+  entry: Schema<'QuarantineListEntry'>;
+}) {
+  const { t } = useTranslation('module');
+  const { module } = useModuleView();
+  const { id } = entry;
+  const params = { path: { module }, query: { id } };
+  const query = useQuery({
+    // The summary changes while a resync fills the quarantine.
+    queryKey: ['quarantine', node, params, entry.summary],
+    queryFn: () => result(api(node).GET('/modules/{module}/quarantine/show', { params })),
+    gcTime: 0,
+  });
+  return (
+    <Loaded query={query}>
+      {(contents) => (
+        <>
+          <p>{t(`quarantine.scope.${contents.scope}`, { node })}</p>
+          <FileTable contents={contents} />
+          <div>
+            <p>{t('quarantine.restore', { node })}</p>
+            <Command
+              text={commandLine(
+                'safekit',
+                'quarantine',
+                'restore',
+                id,
+                `/root/${module}-${id.slice(0, 16)}`,
+                '-m',
+                module,
+              )}
+            />
+          </div>
+        </>
+      )}
+    </Loaded>
+  );
+}
+
+function FileTable({ contents }: { contents: Schema<'QuarantineContents'> }) {
+  const { t } = useTranslation('module');
+  const [first, setFirst] = useState(0);
+  const rows = [...contents.files, ...contents.removed];
+  const last = Math.min(rows.length, first + PAGE_FILES);
+  return (
+    <>
+      <Table
+        role="table"
+        variant="compact"
+        gridBreakPoint=""
+        className="sk-module-table"
+        aria-label={t('quarantine.files')}
+      >
+        <Thead noWrap>
+          <Tr>
+            <Th>{t('column.path')}</Th>
+            <Th>{t('quarantine.content')}</Th>
+            <Th>{t('column.modified')}</Th>
+          </Tr>
+        </Thead>
+        <Tbody>
+          {rows.slice(first, last).map((row, index) =>
+            typeof row === 'string' ? (
+              <Tr key={index}>
+                <Td className="sk-module-main">{row}</Td>
+                <Td colSpan={2}>{t('quarantine.removed')}</Td>
+              </Tr>
+            ) : (
+              <FileRow key={index} file={row} />
+            ),
+          )}
+        </Tbody>
+      </Table>
+      {rows.length > PAGE_FILES && (
+        <div className="sk-module-row">
+          <span role="status">
+            {t('quarantine.range', { first: first + 1, last, total: rows.length })}
+          </span>
+          <Button
+            variant="link"
+            isAriaDisabled={first === 0}
+            onClick={() => setFirst(first - PAGE_FILES)}
+          >
+            {t('paging.previous')}
+          </Button>
+          <Button
+            variant="link"
+            isAriaDisabled={last === rows.length}
+            onClick={() => setFirst(last)}
+          >
+            {t('paging.next')}
+          </Button>
+        </div>
+      )}
+    </>
+  );
+}
+
+function FileRow({ file }: { file: Schema<'QuarantineContentsFile'> }) {
+  const { t } = useTranslation('module');
+  const { path, kind, size, keptBytes, modified } = file;
+  const bytes = formatBytes(size);
+  const content =
+    keptBytes === undefined ? bytes : t('quarantine.part', { kept: formatBytes(keptBytes), bytes });
+  return (
+    <Tr>
+      <Td className="sk-module-main">{path}</Td>
+      <Td>{kind === 'directory' ? t('quarantine.directory') : content}</Td>
+      <Td>
+        <Time at={modified} />
+      </Td>
+    </Tr>
+  );
+}

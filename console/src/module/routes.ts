@@ -1,0 +1,40 @@
+import type { RouteObject } from 'react-router';
+
+const FirstTab = async () => (await import('./ModulePage')).FirstTab;
+
+export const moduleRoute: RouteObject = {
+  path: 'monitoring/modules/:module',
+  lazy: { Component: async () => (await import('./ModulePage')).ModulePage },
+  children: [
+    { index: true, lazy: { Component: FirstTab } },
+    { path: 'nodes/:node?', lazy: { Component: FirstTab } },
+    {
+      path: 'nodes/:node/logs',
+      lazy: { Component: async () => (await import('./log/LogTab')).LogTab },
+    },
+    {
+      path: 'nodes/:node/resources',
+      lazy: { Component: async () => (await import('./resources/ResourcesTab')).ResourcesTab },
+    },
+    {
+      path: 'nodes/:node/replication',
+      lazy: {
+        Component: async () => (await import('./replication/ReplicationTab')).ReplicationTab,
+      },
+    },
+    {
+      path: 'nodes/:node/information',
+      lazy: { Component: async () => (await import('./InformationTab')).InformationTab },
+    },
+    {
+      path: 'timeline',
+      lazy: { Component: async () => (await import('./timeline/TimelineTab')).TimelineTab },
+    },
+    { path: 'health', lazy: { Component: async () => (await import('./HealthTab')).HealthTab } },
+    {
+      path: 'quarantine',
+      lazy: { Component: async () => (await import('./quarantine/QuarantineTab')).QuarantineTab },
+    },
+    { path: 'whatif', lazy: { Component: async () => (await import('./WhatIfTab')).WhatIfTab } },
+  ],
+};

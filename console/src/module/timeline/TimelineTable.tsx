@@ -1,0 +1,108 @@
+import { Button } from '@patternfly/react-core';
+import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'react-router';
+import { formatTime } from '../../ui/format';
+import { timeZone } from '../../ui/preferences';
+import { StateLabel } from '../../ui/StateLabel';
+import { logPath } from '../paths';
+import { useModuleView } from '../view';
+import { byDay, type Change } from './timeline';
+import { Why } from './Why';
+
+/** With more nodes than this, they share a column. */
+const MAX_COLUMNS = 3;
+
+/** The changes of all nodes side by side, newest first. */
+export function TimelineTable({ changes }: { changes: Change[] }) {
+  const { t, i18n } = useTranslation('module');
+  const { nodes } = useModuleView();
+  const utc = timeZone.useValue() === 'utc';
+  const names = [
+    ...new Set([...nodes.map(({ name }) => name), ...changes.map(({ node }) => node)]),
+  ];
+  const columns = names.length > MAX_COLUMNS ? [''] : names;
+  const dayName = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'full', timeZone: 'UTC' });
+  return (
+    <Table
+      role="table"
+      variant="compact"
+      gridBreakPoint=""
+      className="sk-module-table sk-timeline"
+      aria-label={t('tabs.timeline')}
+    >
+      <Thead noWrap>
+        <Tr>
+          <Th className="sk-timeline-time">{t('column.time')}</Th>
+          {columns.map((name) => (
+            <Th key={name}>{name || t('nodes.label')}</Th>
+          ))}
+        </Tr>
+      </Thead>
+      {byDay(changes, utc).map(([day, ofDay]) => (
+        <Tbody key={day}>
+          <Tr className="sk-timeline-day">
+            <Th scope="rowgroup" colSpan={columns.length + 1}>
+              {dayName.format(new Date(day))}
+            </Th>
+          </Tr>
+          {ofDay.map((change) => (
+            <Row
+              key={`${change.node} ${change.time} ${change.state}`}
+              change={change}
+              columns={columns}
+            />
+          ))}
+        </Tbody>
+      ))}
+    </Table>
+  );
+}
+
+function Row({ change, columns }: { change: Change; columns: string[] }) {
+  const { t } = useTranslation('module');
+  const { module } = useModuleView();
+  const [isOpen, setOpen] = useState(false);
+  const { node, state } = change;
+  const time = formatTime(change.time, timeZone.useValue() === 'utc', true).slice(11);
+  const cell = (column: string) => (
+    <div className="sk-module-row">
+      <strong className={column ? 'sk-timeline-node' : undefined}>{node}</strong>
+      <StateLabel state={state} isPast />
+      <span className="sk-module-row">
+        <Button
+          variant="link"
+          isInline
+          aria-expanded={isOpen}
+          aria-label={t('timeline.whyOf', { node, state, time })}
+          onClick={() => setOpen(!isOpen)}
+        >
+          {t('timeline.why')}
+        </Button>
+        <Link to={logPath(module, node, change)} aria-label={t('timeline.logOf', { node, time })}>
+          {t('tabs.logs')}
+        </Link>
+      </span>
+    </div>
+  );
+  return (
+    <>
+      <Tr aria-current={isOpen || undefined}>
+        <Td className="sk-module-main">
+          <time>{time}</time>
+        </Td>
+        {columns.map((column) => (
+          <Td key={column}>{(column === node || !column) && cell(column)}</Td>
+        ))}
+      </Tr>
+      {isOpen && (
+        <Tr>
+          <Td colSpan={columns.length + 1} className="sk-module-main">
+            <Why change={change} />
+          </Td>
+        </Tr>
+      )}
+    </>
+  );
+}
