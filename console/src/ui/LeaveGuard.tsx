@@ -3,8 +3,14 @@ import { useTranslation } from 'react-i18next';
 import { useBlocker } from 'react-router';
 import { ConfirmDialog } from './ConfirmDialog';
 
+interface Props {
+  isActive: boolean;
+  /** For a page that stores its edits. */
+  onDiscard?: () => void;
+}
+
 /** Asks before the user leaves a page that has unsaved edits. */
-export function LeaveGuard({ isActive }: { isActive: boolean }) {
+export function LeaveGuard({ isActive, onDiscard }: Props) {
   const { t } = useTranslation();
   const blocker = useBlocker(
     ({ currentLocation, nextLocation }) =>
@@ -22,7 +28,10 @@ export function LeaveGuard({ isActive }: { isActive: boolean }) {
       title={t('leave.title')}
       confirm={t('leave.confirm')}
       isDangerous
-      run={async () => blocker.proceed()}
+      run={async () => {
+        onDiscard?.();
+        blocker.proceed();
+      }}
       onClose={blocker.reset}
     >
       {t('leave.explanation')}

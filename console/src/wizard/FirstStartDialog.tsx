@@ -136,7 +136,8 @@ function commands(module: string, primary: string, secondary?: string, discard?:
   const on = (node: string, ...words: string[]) =>
     commandLine('safekit', '-H', node, ...words, '-m', module);
   const second = secondary && on(secondary, 'second', ...(discard ? ['discard'] : []));
-  return [on(primary, 'prim'), second].filter(Boolean).join(' && ');
+  const steps = second ? [on(primary, 'waitstate', 'ALONE'), second] : [];
+  return [on(primary, 'prim'), ...steps].join(' && ');
 }
 
 /** Skips what is already done, so that the dialog can be confirmed again after a failure. */
@@ -144,12 +145,18 @@ async function start(module: string, primary: string, secondary?: string, discar
   const params = { path: { module } };
   const stateOf = (node: string) => own(own(liveState().cluster, node)?.modules, module)?.state;
   if (!/^(ALONE|PRIM) /.test(stateOf(primary) ?? '')) {
+    // A node that was started without a role is waiting, and accepts one only after a stop.
+    for (const node of secondary ? [secondary, primary] : [primary]) {
+      if (!stateOf(node)?.startsWith('WAIT ')) continue;
+      const body = { expect: 'WAIT' };
+      await runJob(api(node).POST('/modules/{module}/actions/stop', { params, body }), node);
+    }
     await runJob(api(primary).POST('/modules/{module}/actions/prim', { params }), primary);
   }
-  // A node that was started earlier is waiting for a primary, and joins it by itself.
-  if (secondary && (discard || !/^(WAIT|SECOND) /.test(stateOf(secondary) ?? ''))) {
-    const body = discard ? { discard, accept: ['data-loss' as const] } : {};
-    const request = api(secondary).POST('/modules/{module}/actions/second', { params, body });
-    await runJob(request, secondary);
-  }
+  if (!secondary) return;
+  // This job lasts as long as the resync, so only an early failure belongs into the dialog.
+  await api(secondary).POST('/modules/{module}/actions/second', {
+    params: { ...params, query: { wait: 5 } },
+    body: discard ? { discard, accept: ['data-loss'] } : {},
+  });
 }

@@ -31,7 +31,7 @@ export function ResultStep({ editing, submission }: Props) {
           ))}
         </ul>
       )}
-      {data?.exported && <StartOffer module={module} nodes={data.exported.applied} />}
+      {data?.exported && <StartOffer module={module} />}
     </>
   );
 }

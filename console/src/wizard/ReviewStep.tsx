@@ -1,13 +1,17 @@
 import { Alert, Label, Title } from '@patternfly/react-core';
 import { useTranslation } from 'react-i18next';
+import { ActionButton } from '../actions/ActionButton';
 import { FindingList } from '../editor/FindingList';
 import { TextDiff } from '../editor/TextDiff';
+import { isIn } from '../live/moduleView';
+import { useModule } from '../live/useModules';
 import { Command, commandLine } from '../ui/Command';
 import { ErrorAlert } from '../ui/ErrorAlert';
 import { Loaded } from '../ui/Loaded';
 import { Output } from '../ui/Output';
 import { changesOf } from './changes';
 import { NodeChoice } from './NodeChoice';
+import type { Obstacle } from './plan';
 import type { Editing } from './useEditing';
 import type { Plan } from './usePlan';
 
@@ -26,7 +30,10 @@ export function ReviewStep({ editing, plan }: { editing: Editing; plan: Plan }) 
           component="p"
           title={t(`review.obstacle.${plan.obstacle}.title`, { module })}
         >
-          <p>{t(`review.obstacle.${plan.obstacle}.text`, { module })}</p>
+          <p className="sk-wizard-advice">
+            {t(`review.obstacle.${plan.obstacle}.text`, { module })}
+          </p>
+          <StopButton module={module} obstacle={plan.obstacle} />
         </Alert>
       )}
       {plan.impact.error && <ErrorAlert error={plan.impact.error} onRetry={plan.impact.refetch} />}
@@ -50,6 +57,17 @@ export function ReviewStep({ editing, plan }: { editing: Editing; plan: Plan }) 
       )}
     </>
   );
+}
+
+/** Stops as little as the change needs. */
+function StopButton({ module, obstacle }: { module: string; obstacle: Obstacle }) {
+  const view = useModule(module);
+  const secondary = view?.nodes.find((node) => isIn(node, 'SECOND'))?.node;
+  if (obstacle === 'stop') {
+    return <ActionButton action={{ kind: 'stopAll', module, node: '' }} view={view} />;
+  }
+  if (obstacle !== 'stopSecondary' || !secondary) return null;
+  return <ActionButton action={{ kind: 'stop', module, node: secondary }} view={view} />;
 }
 
 function Changes({ editing: { draft, saved } }: { editing: Editing }) {

@@ -1,44 +1,28 @@
-import { Button } from '@patternfly/react-core';
-import { useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
+import { Flex } from '@patternfly/react-core';
 import { useTranslation } from 'react-i18next';
-import { layoutQuery } from '../api/queries';
-import { own } from '../live/cluster';
-import { useLive } from '../live/hooks';
-import { Loaded } from '../ui/Loaded';
-import { FirstStartDialog } from './FirstStartDialog';
-import { nodeDataQuery } from './nodeData';
+import { ActionButton } from '../actions/ActionButton';
+import { isIn, needsFirstStart } from '../live/moduleView';
+import { useModule } from '../live/useModules';
 
-/** The way to start a module that is stopped on some of the nodes on which it was applied. */
-export function StartOffer({ module, nodes }: { module: string; nodes: string[] }) {
+/** The way to start a module where it is stopped. */
+export function StartOffer({ module }: { module: string }) {
   const { t } = useTranslation('wizard');
-  const [isChoosing, setChoosing] = useState(false);
-  const cluster = useLive((state) => state.cluster);
-  const stopped = nodes.filter((node) =>
-    own(own(cluster, node)?.modules, module)?.state.startsWith('STOP '),
-  );
-  const layout = useQuery(layoutQuery).data?.modules.find((each) => each.module === module);
-  const mayBeNew = layout?.mode === 'mirror' && stopped.length === nodes.length;
-  const data = useQuery({ ...nodeDataQuery(module), enabled: mayBeNew });
-  const start = stopped.length > 0 && <p>{t('start.stopped', { module })}</p>;
-  const firstStart = (
-    <>
-      <p>{t('start.never', { module })}</p>
-      <div>
-        <Button onClick={() => setChoosing(true)}>{t('start.first', { module })}</Button>
-      </div>
-    </>
-  );
+  const view = useModule(module);
+  const stopped = view?.nodes.filter((node) => isIn(node, 'STOP')) ?? [];
+  if (!view || stopped.length === 0) return null;
+  const isFirst = needsFirstStart(view);
+  const actions =
+    isFirst || stopped.length === view.nodes.length
+      ? [{ kind: isFirst ? 'firstStart' : 'startAll', module, node: '' } as const]
+      : stopped.map(({ node }) => ({ kind: 'start', module, node }) as const);
   return (
     <>
-      {mayBeNew ? (
-        <Loaded query={data}>
-          {(found) => (found.some((each) => each.data?.hasRun) ? start : firstStart)}
-        </Loaded>
-      ) : (
-        start
-      )}
-      {isChoosing && <FirstStartDialog module={module} onClose={() => setChoosing(false)} />}
+      <p>{t(isFirst ? 'start.never' : 'start.stopped', { module })}</p>
+      <Flex>
+        {actions.map((action) => (
+          <ActionButton key={action.node} action={action} view={view} variant="primary" />
+        ))}
+      </Flex>
     </>
   );
 }

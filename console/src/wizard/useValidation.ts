@@ -1,22 +1,17 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { useEffect, useState } from 'react';
 import { encodeText } from '../api/base64';
 import { api, result } from '../api/client';
 import type { Finding } from '../editor/positions';
+import { useDebounced } from '../ui/useDebounced';
 import type { Editing } from './useEditing';
 
-const TYPING_PAUSE_MS = 300;
 const NO_FINDINGS: Finding[] = [];
 
 export type Validation = ReturnType<typeof useValidation>;
 
 /** The product's findings about userconfig.xml. They stay until the next ones have arrived. */
 export function useValidation({ module, saved, xml }: Editing) {
-  const [text, setText] = useState(xml);
-  useEffect(() => {
-    const timer = setTimeout(() => setText(xml), TYPING_PAUSE_MS);
-    return () => clearTimeout(timer);
-  }, [xml]);
+  const text = useDebounced(xml);
   const { data, error, isFetching, refetch } = useQuery({
     // Some findings depend on the saved scripts.
     queryKey: ['wizard', module, 'validate', saved.signature, text],

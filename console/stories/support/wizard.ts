@@ -37,6 +37,14 @@ export class ModuleWizard {
     return this.page.getByRole('button', { name, exact: true });
   }
 
+  /** Presses a button, such as "Start web on all nodes", and the same one in its dialog. */
+  async confirm(name: string): Promise<void> {
+    const dialog = this.page.getByRole('dialog');
+    await this.button(name).click();
+    await dialog.getByRole('button', { name, exact: true }).click();
+    await expect(dialog).toBeHidden({ timeout: TRANSITION });
+  }
+
   /** The box of a node in the last two steps. */
   node({ name }: LabNode): Locator {
     return this.page.locator(`.sk-wizard-node[data-node="${name}"]`);
