@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -99,7 +100,7 @@ final class ConsoleStory implements AutoCloseable {
 
     private boolean serves(Node node) {
         try {
-            var local = new InetSocketAddress("127.0.0.1", port(node));
+            var local = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port(node));
             return Http.ask(local, CONSOLE, RESPONSE).isGood();
         } catch (IOException notYet) {
             return false;
