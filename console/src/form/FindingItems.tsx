@@ -14,14 +14,17 @@ interface Props {
 export function FindingItems({ findings, withLine }: Props) {
   const { t } = useTranslation('form');
   return findings.map(({ severity, line, what, why, correction }, index) => {
-    const text = [what, why, correction].filter(Boolean).map(capitalized).map(sentence).join(' ');
+    const text = sentence(capitalized(what));
     return (
       <HelperTextItem
         key={index}
         variant={VARIANTS[severity]}
         screenReaderText={t(`severity.${severity}`)}
       >
-        {withLine && line > 0 ? t('atLine', { line, text }) : text}
+        {withLine && line > 0 ? t('atLine', { line, text }) : text}{' '}
+        <span className="sk-form-advice">
+          {why && sentence(capitalized(why))} {correction && t('hint', { correction })}
+        </span>
       </HelperTextItem>
     );
   });

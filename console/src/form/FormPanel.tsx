@@ -28,7 +28,7 @@ export function FormPanel({ editing, panel }: { editing: Editing; panel: Panel }
   }
 
   return (
-    <section ref={section} className="sk-form-panel" aria-labelledby={id} data-panel={key}>
+    <section ref={section} className="sk-form-panel" aria-labelledby={id}>
       <div>
         <Title id={id} headingLevel="h2" size="md">
           {t(`panels.${key}.title`)}

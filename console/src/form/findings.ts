@@ -1,7 +1,7 @@
 import type { Schema } from '../api/types';
 import { attributeOf, placeAt, readXml, type XmlElement } from '../xml/read';
 import { macroName } from './macros';
-import { fieldsOf, type ModuleText, ownerOf, rowsOf } from './module';
+import { fieldsOf, type ModuleText, ownerOf, rowsOf, writtenIn } from './module';
 import type { Field, Panel } from './panels';
 
 export type Finding = Schema<'ConfigFinding'>;
@@ -12,6 +12,8 @@ export interface Placed extends Finding {
   attribute?: string;
   /** The attribute's value as it is written. */
   value?: string;
+  /** "%NAME%" for a finding in the definition of a macro. */
+  macro?: string;
 }
 
 export function place(text: string, findings: readonly Finding[]): Placed[] {
@@ -19,15 +21,17 @@ export function place(text: string, findings: readonly Finding[]): Placed[] {
   return findings.map((finding) => {
     const { element, attribute } = placeAt(text, top, finding);
     const value = attribute && attributeOf(element, attribute);
-    return { ...finding, path: pathOf(element), attribute, value };
+    const macro = element.name === 'macro' ? `%${macroName(element)}%` : undefined;
+    return { ...finding, path: pathOf(element), attribute, value, macro };
   });
 }
 
-/** A macro also gets the findings of the values that use it. */
+/** A macro and the fields that use it share their findings. */
 export function atField(findings: Placed[], row: XmlElement, field: Field): Placed[] {
   const owner = ownerOf(row, field);
   return findings.filter(
-    ({ path, attribute, value }) =>
+    ({ path, attribute, value, macro }) =>
+      (macro && macro === writtenIn(row, field)) ||
       (owner && path === pathOf(owner) && attribute === field.attribute) ||
       (row.name === 'macro' && value?.includes(`%${macroName(row)}%`)),
   );
