@@ -19,6 +19,14 @@ export function formatMilliseconds(milliseconds: number): string {
 export function formatBytes(bytes: number): string {
   const units = ['byte', 'kilobyte', 'megabyte', 'gigabyte', 'terabyte'];
   const power = Math.min(units.length - 1, Math.floor(Math.log10(Math.max(1, bytes)) / 3));
+  // The short form of this unit has no plural in English.
+  if (power === 0) {
+    return Math.round(bytes).toLocaleString(i18next.language, {
+      style: 'unit',
+      unit: 'byte',
+      unitDisplay: 'long',
+    });
+  }
   return withUnit(bytes / 1000 ** power, units[power] ?? 'byte', 1);
 }
 

@@ -65,7 +65,7 @@ function Conflict({ editing: { draft, saved, setDraft }, edit }: { editing: Edit
         </>
       }
     >
-      <p>{t('conflict.nothingLost')}</p>
+      <p className="sk-wizard-advice">{t('conflict.nothingLost')}</p>
       {theirs.text !== undefined && <TextDiff before={before} after={theirs.text} />}
       {isDiscarding && (
         <ConfirmDialog

@@ -1,5 +1,4 @@
 import { Alert, Checkbox, FormGroup, Radio } from '@patternfly/react-core';
-import { useQuery } from '@tanstack/react-query';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client';
@@ -13,20 +12,23 @@ import { Loaded } from '../ui/Loaded';
 import { sentence } from '../ui/text';
 import { Time } from '../ui/Time';
 import { mayHaveFiles, type NodeData, suggestedPrimary } from './firstStart';
-import { nodeDataQuery } from './nodeData';
+import { useNodeData } from './useNodeData';
 import './wizard.css';
 
 /** Asks which node of a new mirror has the data, and starts it as primary and the other as secondary. */
 export function FirstStartDialog({ module, onClose }: { module: string; onClose: () => void }) {
   const { t } = useTranslation('wizard');
   const id = useId();
-  const query = useQuery(nodeDataQuery(module));
+  const query = useNodeData(module);
   const [chosen, setChosen] = useState<string>();
   const [discardOn, setDiscardOn] = useState<string>();
   const nodes = query.data ?? [];
   const haveRun = nodes.filter(({ data }) => data?.hasRun);
-  const primary = nodes.find(({ node }) => node === (chosen ?? suggestedPrimary(nodes)));
-  const other = primary && nodes.find((each) => each !== primary);
+  const primary = nodes.find(
+    ({ node, data }) => data && node === (chosen ?? suggestedPrimary(nodes)),
+  );
+  const others = primary ? nodes.filter((each) => each !== primary) : [];
+  const other = others.find(({ data }) => data) ?? others[0];
   const secondary = other?.data ? other.node : undefined;
   const discard = secondary !== undefined && discardOn === secondary;
   const isFirstStart = haveRun.length < 2;
@@ -81,7 +83,8 @@ export function FirstStartDialog({ module, onClose }: { module: string; onClose:
 
 function Contents({ of: { data, error } }: { of: NodeData }) {
   const { t } = useTranslation('wizard');
-  if (!data) return t('firstStart.unknown', { why: sentence(error ?? '') });
+  if (!data)
+    return error ? t('firstStart.unknown', { why: sentence(error) }) : t('firstStart.down');
   return (
     <>
       {data.hasRun && <span className="sk-wizard-line">{t('firstStart.ranHere')}</span>}

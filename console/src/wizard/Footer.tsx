@@ -40,14 +40,17 @@ export function Footer({ editing, plan, submission, reload }: Props) {
         {isEditing && <ReloadButton editing={editing} reload={reload} />}
         {step === 'review' && <SaveButtons {...{ editing, plan, submission }} />}
         {step === 'result' && (
-          <Button variant="secondary" onClick={() => navigate('/monitoring')}>
+          <Button
+            variant="secondary"
+            isDisabled={submission.isPending}
+            onClick={() => navigate('/monitoring')}
+          >
             {t('footer.monitor')}
           </Button>
         )}
         <Button variant="link" onClick={() => navigate('/configuration/modules')}>
           {t('footer.exit')}
         </Button>
-        {!isEmpty(editing.draft) && <span className="sk-subtle">{t('footer.unsaved')}</span>}
       </div>
     </WizardFooterWrapper>
   );

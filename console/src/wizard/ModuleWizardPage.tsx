@@ -1,4 +1,4 @@
-import { PageSection, Wizard, WizardStep } from '@patternfly/react-core';
+import { Label, PageSection, Wizard, WizardStep } from '@patternfly/react-core';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -73,6 +73,9 @@ function ModuleWizard({ user, module, saved, refetch }: Props) {
   const validation = useValidation(editing);
   const plan = usePlan(editing, step === 'review');
   const submission = useSubmission(editing);
+  const isEdited = !isEmpty(editing.draft);
+  // An error stays readable while it is corrected. A success may be out of date after any edit.
+  const hasResult = step === 'result' || submission.isError;
   const reload = async () => {
     await refetch({ throwOnError: true });
     editing.setDraft(NO_EDITS);
@@ -94,7 +97,11 @@ function ModuleWizard({ user, module, saved, refetch }: Props) {
   };
   return (
     <>
-      <PageHeader title={t('title', { module })} help={HELP[step]} />
+      <PageHeader
+        title={t('title', { module })}
+        help={HELP[step]}
+        actions={isEdited && <Label isCompact>{t('unsaved')}</Label>}
+      />
       <PageSection type="wizard" hasBodyWrapper={false} isFilled className="sk-wizard">
         <Wizard
           navAriaLabel={t('steps.label')}
@@ -112,7 +119,7 @@ function ModuleWizard({ user, module, saved, refetch }: Props) {
               id={name}
               name={t(`steps.${name}`)}
               status={name === 'configuration' && validation.errors > 0 ? 'error' : 'default'}
-              isDisabled={name === 'result' ? submission.isIdle : submission.isPending}
+              isDisabled={name === 'result' ? !hasResult : submission.isPending}
             >
               <Step name={name} editing={editing}>
                 {contents[name]}
@@ -121,7 +128,7 @@ function ModuleWizard({ user, module, saved, refetch }: Props) {
           ))}
         </Wizard>
       </PageSection>
-      <LeaveGuard isActive={!isEmpty(editing.draft)} onDiscard={() => editing.setDraft(NO_EDITS)} />
+      <LeaveGuard isActive={isEdited} onDiscard={() => editing.setDraft(NO_EDITS)} />
     </>
   );
 }

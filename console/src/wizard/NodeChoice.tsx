@@ -1,6 +1,7 @@
 import { Alert, Checkbox, List, ListItem, Spinner } from '@patternfly/react-core';
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Link } from 'react-router';
 import type { Schema } from '../api/types';
 import { FindingList } from '../editor/FindingList';
 import { formatList } from '../ui/format';
@@ -44,6 +45,13 @@ export function NodeChoice({ module, layout, plan }: Props) {
     if (impact) return <Impact impact={impact} known={plan.impact.data?.validation.findings} />;
     return plan.impact.isPending && <Spinner size="md" aria-label={t('impact.asking', { node })} />;
   };
+  if (!layout.node) {
+    return (
+      <Alert variant="warning" isInline component="p" title={t('impact.noCluster')}>
+        <Link to="/configuration/cluster/config">{t('impact.configureCluster')}</Link>
+      </Alert>
+    );
+  }
   return (
     <ul className="sk-wizard-nodes">
       {layout.nodes.map((node) => (
@@ -54,9 +62,7 @@ export function NodeChoice({ module, layout, plan }: Props) {
           title={
             <Checkbox
               id={`${id}-${node}`}
-              label={
-                <strong>{node === layout.node ? t('impact.connected', { node }) : node}</strong>
-              }
+              label={<strong>{node}</strong>}
               isChecked={plan.nodes.includes(node)}
               isDisabled={node === layout.node}
               onChange={(_, isChosen) => toggle(node, isChosen)}
@@ -64,6 +70,7 @@ export function NodeChoice({ module, layout, plan }: Props) {
           }
         >
           {consequence(node)}
+          {node === layout.node && <p className="sk-subtle">{t('impact.connected')}</p>}
         </NodeRow>
       ))}
     </ul>

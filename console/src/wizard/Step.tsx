@@ -19,14 +19,15 @@ export function Step({ name, editing, children }: Props) {
   const { t } = useTranslation('wizard');
   return (
     <div className="sk-wizard-stack">
-      <Title headingLevel="h2" size="xl">
+      <Title headingLevel="h2" size="xl" className="sk-wizard-title">
         {t(`steps.${name}`)}
       </Title>
       {!editing.isStored && (
         <Alert variant="warning" isInline component="p" title={t('notStored')} />
       )}
+      {name === 'result' && children}
       <Conflicts editing={editing} />
-      {children}
+      {name !== 'result' && children}
     </div>
   );
 }

@@ -4,6 +4,7 @@ import type { Schema } from '../api/types';
 export interface NodeData {
   node: string;
   data?: Schema<'ModuleData'>;
+  /** Absent, like the data, if the node is unreachable. */
   error?: string;
 }
 
