@@ -10,15 +10,10 @@ import type { Tone } from './summary';
 import { ToneIcon } from './ToneIcon';
 import './diagrams.css';
 
-interface Props {
-  view: ModuleView;
-  self: string;
-}
-
 /** Two nodes, which keep their places, with the replication and the heartbeats between them. */
-export function MirrorDiagram({ view, self }: Props) {
+export function MirrorDiagram({ view }: { view: ModuleView }) {
   const [first, second] = view.nodes.map((node) => (
-    <NodeTile key={node.node} view={view} target={node} self={self} />
+    <NodeTile key={node.node} view={view} target={node} />
   ));
   return (
     <div className="sk-mirror">
@@ -35,7 +30,7 @@ export function MirrorDiagram({ view, self }: Props) {
 }
 
 /** Any number of nodes side by side; those of a farm below their common virtual IP addresses. */
-export function FarmDiagram({ view, self }: Props) {
+export function FarmDiagram({ view }: { view: ModuleView }) {
   const { t } = useTranslation('monitoring');
   const { layout } = view;
   const isBalanced = view.mode === 'farm' && layout !== undefined && layout.virtualIps.length > 0;
@@ -52,7 +47,7 @@ export function FarmDiagram({ view, self }: Props) {
       )}
       <div className="sk-farm__nodes">
         {view.nodes.map((node) => (
-          <NodeTile key={node.node} view={view} target={node} self={self} />
+          <NodeTile key={node.node} view={view} target={node} />
         ))}
       </div>
       {layout && layout.farmLans.length > 0 && (

@@ -13,7 +13,7 @@ import { ToneIcon } from './ToneIcon';
 
 const MODES = ['mirror', 'farm', 'light'] as const;
 
-export function ModuleCard({ view, self }: { view: ModuleView; self: string }) {
+export function ModuleCard({ view }: { view: ModuleView }) {
   const { t } = useTranslation('monitoring');
   const { module } = view;
   const job = useRunningJob(module);
@@ -29,7 +29,7 @@ export function ModuleCard({ view, self }: { view: ModuleView; self: string }) {
         <ModuleActions view={view} />
       </div>
       <Sentence view={view} />
-      {isPair ? <MirrorDiagram view={view} self={self} /> : <FarmDiagram view={view} self={self} />}
+      {isPair ? <MirrorDiagram view={view} /> : <FarmDiagram view={view} />}
       <div className="sk-page-links">
         {pages.map((page) => (
           <Link key={page} to={modulePath(module, page)}>

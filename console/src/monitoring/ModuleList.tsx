@@ -11,7 +11,7 @@ const FEW = 6;
 
 const display = preference('monitoring', ['auto', 'diagrams', 'list']);
 
-export function ModuleList({ modules, self }: { modules: ModuleView[]; self: string }) {
+export function ModuleList({ modules }: { modules: ModuleView[] }) {
   const { t } = useTranslation('monitoring');
   const [filter, setFilter] = useState('');
   const chosen = display.useValue();
@@ -27,7 +27,7 @@ export function ModuleList({ modules, self }: { modules: ModuleView[]; self: str
       {shown.length === 0 && <p role="status">{t('modules.noMatch', { filter })}</p>}
       <div className={isList ? 'sk-panel' : 'sk-modules__cards'} hidden={shown.length === 0}>
         {shown.map((view) => (
-          <Module key={view.module} view={view} self={self} isRow={isList} />
+          <Module key={view.module} view={view} isRow={isList} />
         ))}
       </div>
     </section>
@@ -71,8 +71,8 @@ const Controls = memo(function Controls({ isList, filter, onFilter }: ControlsPr
 
 /** Every event computes all views anew, but only a module whose view differs is rendered. */
 const Module = memo(
-  function Module({ isRow, ...props }: { view: ModuleView; self: string; isRow: boolean }) {
-    return isRow ? <ModuleRow view={props.view} /> : <ModuleCard {...props} />;
+  function Module({ isRow, view }: { view: ModuleView; isRow: boolean }) {
+    return isRow ? <ModuleRow view={view} /> : <ModuleCard view={view} />;
   },
   (before, after) => replaceEqualDeep(before, after) === before,
 );

@@ -33,7 +33,7 @@ function Cluster({ status, isStale }: { status: Schema<'ClusterStatus'>; isStale
     <>
       <VerdictPanel status={status} modules={modules} />
       <Problems matters={status.matters} isStale={isStale} />
-      {modules.length > 0 && <ModuleList modules={modules} self={status.node} />}
+      {modules.length > 0 && <ModuleList modules={modules} />}
     </>
   );
 }

@@ -34,7 +34,7 @@ function marks(props: Props) {
 }
 
 /** A node in a diagram. */
-export function NodeTile({ self, ...props }: Props & { self: string }) {
+export function NodeTile(props: Props) {
   const { t } = useTranslation('monitoring');
   const { view, target } = props;
   const { node } = target;
@@ -49,12 +49,9 @@ export function NodeTile({ self, ...props }: Props & { self: string }) {
       data-active={(isActive(target) && !isStale(props)) || undefined}
       {...marks(props)}
     >
-      <div className="sk-node__header">
-        <h4>
-          <ServerIcon /> {node}
-        </h4>
-        {node === self && <span className="sk-subtle">{t('node.connected')}</span>}
-      </div>
+      <h4>
+        <ServerIcon /> {node}
+      </h4>
       <div className="sk-node__state">
         {!target.isReachable && <Label status="danger">{t('node.unreachable')}</Label>}
         {(target.isReachable || target.state) && (

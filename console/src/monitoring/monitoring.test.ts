@@ -1,0 +1,59 @@
+import { expect, test } from 'vitest';
+import { example } from '../live/moduleView.fixture';
+import { heartbeatOf, replicationOf } from './links';
+import { summaryOf } from './summary';
+import { disagreementsOf, verdictOf } from './verdict';
+
+const mirror = (...sides: Parameters<typeof example>[1][]) => example('mirror', ...sides);
+
+function verdict({ status, view }: ReturnType<typeof example>, isStale = false) {
+  return verdictOf({ status, modules: [view], disagreements: disagreementsOf(view), isStale }).key;
+}
+
+test('all is well only while the report is current', () => {
+  expect(verdict(mirror('PRIM Ready', 'SECOND Ready'))).toBe('well');
+  expect(verdict(mirror('PRIM Ready', 'SECOND Ready'), true)).toBe('stale');
+  const overtaken = { state: 'STOP NotReady', reported: 'SECOND Ready' };
+  expect(verdict(mirror('PRIM Ready', overtaken))).toBe('checking');
+  expect(verdict(mirror('PRIM Ready', { state: 'SECOND Ready', link: 'cut off' }))).toBe(
+    'checking',
+  );
+});
+
+test('a disagreement is the headline, but a last known state is none', () => {
+  const deaf = { state: 'ALONE Ready', resources: { 'state.remote': 'UNKNOWN Unknown' } };
+  expect(verdict(mirror(deaf, 'WAIT NotReady'))).toBe('disagreement');
+  expect(verdict(mirror(deaf, deaf))).toBe('splitBrain');
+  expect(disagreementsOf(mirror(deaf, 'STOP NotReady').view)).toEqual([]);
+  expect(summaryOf(mirror(deaf, { state: 'PRIM Ready', link: 'lost' }).view)).toMatchObject({
+    key: 'peerUnreachable',
+    active: ['node1'],
+  });
+});
+
+test('a role does not prove that the application runs', () => {
+  const { view } = mirror('PRIM Ready', 'SECOND Ready');
+  expect(summaryOf(view).key).toBe('protected');
+  expect(summaryOf({ ...view, report: { serving: [], safe: true } }).key).toBe('failing');
+  expect(summaryOf({ ...view, report: { serving: ['node1'], safe: false } }).key).toBe('unsafe');
+});
+
+test('a resync has a direction and the progress that its source reports', () => {
+  const resources = { 'rfs.rei_progress': '42%', 'rfs.rei_eta': '-' };
+  const { view } = mirror('SECOND Transient', { state: 'ALONE Ready', resources });
+  expect(replicationOf(view)).toEqual({
+    key: 'resync',
+    tone: 'info',
+    source: 'node2',
+    percent: 42,
+  });
+});
+
+test('a heartbeat is judged by both nodes, unless one is stopped', () => {
+  const hears = (value: string) => ({ state: 'ALONE Ready', resources: { 'heartbeat.a': value } });
+  const beat = (...sides: Parameters<typeof mirror>) =>
+    heartbeatOf(mirror(...sides).view, 'heartbeat.a');
+  expect(beat(hears('up'), hears('down'))).toMatchObject({ key: 'oneWay', node: 'node2' });
+  expect(beat(hears('down'), { ...hears('up'), link: 'lost' }).key).toBe('down');
+  expect(beat(hears('down'), 'STOP NotReady').key).toBe('idle');
+});

@@ -1,0 +1,32 @@
+import { expect, type Locator, type Page } from '@playwright/test';
+import { type LabNode, TRANSITION } from './node';
+
+/** The element of the lab's module on a node. */
+export function tile(page: Page, node: LabNode): Locator {
+  return page.locator(`[data-module="${node.lab.module}"][data-node="${node.name}"]`);
+}
+
+export async function shows(page: Page, node: LabNode, state: string): Promise<void> {
+  await expect(tile(page, node)).toHaveAttribute('data-state', state, { timeout: TRANSITION });
+}
+
+export async function verdictIs(page: Page, text: string | RegExp): Promise<void> {
+  const headline = page.getByRole('region', { name: 'Status of the cluster' }).getByRole('heading');
+  await expect(headline).toHaveText(text, { timeout: TRANSITION });
+}
+
+/** Opens the dialog of an action from the menu of a node or module. */
+export async function choose(owner: Locator, action: string): Promise<Locator> {
+  await owner
+    .getByRole('button', { name: /actions for/i })
+    .first()
+    .click();
+  await owner.page().getByRole('menuitem', { name: action, exact: true }).click();
+  return owner.page().getByRole('dialog');
+}
+
+/** Confirms the open dialog, which closes when the action is under way. */
+export async function confirm(page: Page, action: string): Promise<void> {
+  await page.getByRole('dialog').getByRole('button', { name: action, exact: true }).click();
+  await expect(page.getByRole('dialog')).toBeHidden({ timeout: TRANSITION });
+}
