@@ -68,5 +68,5 @@ export function useOperationName(operation: string): string {
 
 /** "admin@web:10.0.0.5" becomes "admin (10.0.0.5)". */
 export function formatAuthor(author: string): string {
-  return author.replace(/@web:(.+)$/, ' ($1)');
+  return author.replace(/@web:([^@]+).*$/, ' ($1)');
 }

@@ -1,9 +1,11 @@
 import { api, result } from '../api/client';
+import { ApiError } from '../api/errors';
 import { type Job, runJob } from '../api/jobs';
 import { queryClient, statusQuery } from '../api/queries';
 import type { ModuleView } from '../live/moduleView';
 import { type Action, expectedStates, stopsFirst, SWITCHES } from './action';
-import { announce } from './announcements';
+import { announce, dismiss } from './announcements';
+import { openAction } from './useAction';
 
 const accept: 'data-loss'[] = ['data-loss'];
 
@@ -36,13 +38,17 @@ export async function runAction(action: Action, seen: ModuleView | undefined, ti
     return;
   }
   let report = await result(startJob(action, expect));
+  const announcement = { node: action.node, id: report.job.id, title };
+  announce(announcement);
   // A refusal comes before the first step, and belongs into the dialog.
   while (report.job.state === 'RUNNING' && report.steps.length === 0 && !report.progress) {
     const params = { path: { id: report.job.id }, query: { wait: 1 } };
     report = await result(api(node).GET('/actions/{id}', { params }));
   }
-  if (report.problem) await runJob(Promise.resolve({ data: report }), node);
-  announce({ node: action.node, id: report.job.id, title });
+  if (report.problem && openAction.get()) {
+    dismiss(announcement);
+    throw new ApiError(report.problem, report.output.split('\n').filter(Boolean));
+  }
 }
 
 function startJob(action: Action, expect: string | undefined): Promise<{ data?: Job }> {

@@ -40,7 +40,9 @@ const DRAWN =
 export function moduleNames(status: Status, { cluster }: LiveState): string[] {
   const names = new Set([
     ...status.modules.map((each) => each.module),
-    ...Object.values(cluster).flatMap((node) => Object.keys(node.modules)),
+    ...Object.values(cluster).flatMap(({ modules }) =>
+      Object.keys(modules).filter((name) => modules[name]?.state),
+    ),
   ]);
   return [...names].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
 }

@@ -1,6 +1,6 @@
 import { useQueries } from '@tanstack/react-query';
 import { api, result } from '../api/client';
-import { queryClient } from '../api/queries';
+import { layoutQuery, queryClient } from '../api/queries';
 import type { Schema } from '../api/types';
 import { useEvents, useLive, useStatus } from './hooks';
 import { moduleNames, type ModuleView, moduleView } from './moduleView';
@@ -12,7 +12,7 @@ function useLayouts(status?: Schema<'ClusterStatus'>): Schema<'LayoutModule'>[] 
     .map(({ nodes }) => nodes[0]?.node);
   const layouts = useQueries({
     queries: [...new Set([undefined, ...others])].map((node) => ({
-      queryKey: ['moduleLayouts', node],
+      queryKey: node ? [...layoutQuery.queryKey, node] : layoutQuery.queryKey,
       queryFn: () => result(api(node).GET('/layout')),
       staleTime: Infinity,
     })),
@@ -24,7 +24,7 @@ function useLayouts(status?: Schema<'ClusterStatus'>): Schema<'LayoutModule'>[] 
 export function useLayoutUpdates() {
   useEvents(({ type, state }) => {
     if (['SYNCED', 'GAP', 'NODE', 'REMOVED'].includes(type) || state === 'SUCCEEDED') {
-      void queryClient.invalidateQueries({ queryKey: ['moduleLayouts'] });
+      void queryClient.invalidateQueries({ queryKey: layoutQuery.queryKey });
     }
   });
 }

@@ -1,4 +1,4 @@
-import { Alert, Button } from '@patternfly/react-core';
+import { Button, PageSection } from '@patternfly/react-core';
 import WrenchIcon from '@patternfly/react-icons/dist/esm/icons/wrench-icon';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -28,7 +28,7 @@ export function Banners() {
   );
   if (all.length === 0) return null;
   return (
-    <section className="sk-banners" aria-label={t('banner.region')}>
+    <PageSection hasBodyWrapper={false} className="sk-banners" aria-label={t('banner.region')}>
       {(showsAll ? all : all.slice(0, SHOWN)).map((each) => (
         <Banner key={each.matter.module + each.matter.what} {...each} />
       ))}
@@ -37,7 +37,7 @@ export function Banners() {
           {showsAll ? t('showFewer') : t('showMore', { count: all.length - SHOWN })}
         </Button>
       )}
-    </section>
+    </PageSection>
   );
 }
 
@@ -56,17 +56,15 @@ function Banner({ matter, suspension }: Props) {
     reason && t('banner.reason', { reason }),
   ];
   return (
-    <Alert
-      variant="warning"
-      isInline
-      component="p"
-      customIcon={<WrenchIcon />}
-      title={kind ? t(`banner.${kind}`, { module: matter.module, node }) : matter.what}
-    >
-      <div className="sk-banner">
-        <p>{details.filter(Boolean).join(' ')}</p>
-        <Remedies steps={matter.steps.slice(-1).map((step) => ({ ...step, when: '' }))} />
-      </div>
-    </Alert>
+    <div className="sk-banner" data-tone="warning">
+      <span className="sk-tone-icon">
+        <WrenchIcon />
+      </span>
+      <p>
+        <strong>{kind ? t(`banner.${kind}`, { module: matter.module, node }) : matter.what}</strong>{' '}
+        {details.filter(Boolean).join(' ')}
+      </p>
+      <Remedies steps={matter.steps.slice(-1).map((step) => ({ ...step, when: '' }))} />
+    </div>
   );
 }

@@ -117,7 +117,7 @@ interface WireProps {
 }
 
 function Wire({ view, name, state, direction, children, ...props }: WireProps) {
-  const tone = view.staleSince === undefined ? props.tone : 'neutral';
+  const tone = view.staleSince === undefined ? props.tone : 'unknown';
   return (
     <li className="sk-wire" data-tone={tone}>
       <div className="sk-wire__text">

@@ -78,7 +78,7 @@ function Sentence({ view }: { view: ModuleView }) {
   const isStale = view.staleSince !== undefined;
   return (
     <p className={isStale ? 'sk-sentence sk-subtle' : 'sk-sentence'}>
-      <ToneIcon tone={isStale ? 'neutral' : tone} />
+      <ToneIcon tone={isStale ? 'unknown' : tone} />
       {isStale ? t('lastKnown', { text }) : text}
     </p>
   );

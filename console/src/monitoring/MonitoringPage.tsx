@@ -1,5 +1,7 @@
 import { Bullseye, PageSection, Spinner } from '@patternfly/react-core';
+import { useQuery } from '@tanstack/react-query';
 import { useTranslation } from 'react-i18next';
+import { layoutQuery } from '../api/queries';
 import type { Schema } from '../api/types';
 import { useLive, useStatus } from '../live/hooks';
 import { useModules } from '../live/useModules';
@@ -28,11 +30,13 @@ export function MonitoringPage() {
 
 function Cluster({ status, isStale }: { status: Schema<'ClusterStatus'>; isStale: boolean }) {
   const modules = useModules();
+  const layout = useQuery({ ...layoutQuery, staleTime: Infinity });
   if (!modules) return <Loading />;
   return (
     <>
       <VerdictPanel status={status} modules={modules} />
       <Problems matters={status.matters} isStale={isStale} />
+      {layout.error && !isStale && <ErrorAlert error={layout.error} onRetry={layout.refetch} />}
       {modules.length > 0 && <ModuleList modules={modules} />}
     </>
   );

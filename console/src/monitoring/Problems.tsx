@@ -38,11 +38,11 @@ function Problem({ matter, isStale }: { matter: Matter; isStale: boolean }) {
   const { t } = useTranslation('monitoring');
   const { module, what, cause, steps } = matter;
   const level = matter.level === 'down' || matter.level === 'well' ? matter.level : 'attention';
-  const tone = isStale ? 'neutral' : level === 'down' ? 'danger' : 'warning';
+  const tone = isStale ? 'unknown' : level === 'down' ? 'danger' : 'warning';
   return (
     <li className="sk-problem">
       {level === 'well' ? (
-        <span className="sk-tone-icon" data-tone={isStale ? 'neutral' : 'info'}>
+        <span className="sk-tone-icon" data-tone={isStale ? 'unknown' : 'info'}>
           <InfoIcon />
         </span>
       ) : (

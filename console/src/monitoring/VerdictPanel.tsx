@@ -25,16 +25,15 @@ export function VerdictPanel({ status, modules }: Props) {
   const staleSince = useLive((live) => live.staleSince) ?? (isError ? dataUpdatedAt : undefined);
   const disagreements = useLasting(modules.flatMap(disagreementsOf));
   const verdict = verdictOf({ status, modules, disagreements, isStale: staleSince !== undefined });
-  const { key, tone, count = 0, modules: names = [] } = verdict;
-  const subject = names.length > NAMED ? t('verdict.modules', { count }) : formatList(names);
+  const { key, tone, count = 0, names = [] } = verdict;
+  const subject =
+    names.length > NAMED && key !== 'silent' ? t('verdict.modules', { count }) : formatList(names);
   return (
     <section className="sk-verdict" data-tone={tone} aria-label={t('verdict.region')}>
       <ToneIcon tone={tone} />
       <div>
         <div role="status">
-          <h2 className="sk-verdict__headline">
-            {t(`verdict.${key}`, { count, modules: subject })}
-          </h2>
+          <h2 className="sk-verdict__headline">{t(`verdict.${key}`, { count, subject })}</h2>
         </div>
         {staleSince !== undefined ? (
           <Silence node={status.node} since={staleSince} />

@@ -26,7 +26,7 @@ export function replicationOf({ nodes, report }: ModuleView): Replication {
   if (rival) return { key: 'diverging', tone: 'danger' };
   if (!primary) {
     const isKnown = nodes.every((each) => each.isReachable);
-    return { key: isKnown ? 'idle' : 'unknown', tone: 'neutral' };
+    return isKnown ? { key: 'idle', tone: 'neutral' } : { key: 'unknown', tone: 'unknown' };
   }
   const { node: source, resources } = primary;
   if (resources['rfs.degraded'] === 'up') return { key: 'failed', tone: 'danger' };
@@ -41,7 +41,7 @@ export function replicationOf({ nodes, report }: ModuleView): Replication {
       : { key: 'inSync', tone: 'success', source };
   }
   if (isIn(peer, 'SECOND') || isChanging(primary)) return { key: 'changing', tone: 'info' };
-  if (isIn(primary, 'PRIM')) return { key: 'unknown', tone: 'neutral' };
+  if (isIn(primary, 'PRIM')) return { key: 'unknown', tone: 'unknown' };
   return { key: 'off', tone: 'warning', backlog: numberIn(resources['rfs.unreplicated_bytes']) };
 }
 
@@ -61,5 +61,5 @@ export function heartbeatOf({ nodes }: ModuleView, resource: string): Heartbeat 
   const isUp = reporting('up').length > 0;
   if (deaf && isUp) return { key: 'oneWay', tone: 'danger', node: deaf.node };
   if (deaf) return { key: 'down', tone: 'danger' };
-  return isUp ? { key: 'up', tone: 'success' } : { key: 'unknown', tone: 'neutral' };
+  return isUp ? { key: 'up', tone: 'success' } : { key: 'unknown', tone: 'unknown' };
 }

@@ -15,9 +15,7 @@ test('all is well only while the report is current', () => {
   expect(verdict(mirror('PRIM Ready', 'SECOND Ready'), true)).toBe('stale');
   const overtaken = { state: 'STOP NotReady', reported: 'SECOND Ready' };
   expect(verdict(mirror('PRIM Ready', overtaken))).toBe('checking');
-  expect(verdict(mirror('PRIM Ready', { state: 'SECOND Ready', link: 'cut off' }))).toBe(
-    'checking',
-  );
+  expect(verdict(mirror('PRIM Ready', { state: 'SECOND Ready', link: 'cut off' }))).toBe('silent');
 });
 
 test('a disagreement is the headline, but a last known state is none', () => {

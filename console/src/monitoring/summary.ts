@@ -10,7 +10,7 @@ import {
 } from '../live/moduleView';
 import type texts from '../locales/en/monitoring.json';
 
-export type Tone = 'success' | 'warning' | 'danger' | 'info' | 'neutral';
+export type Tone = 'success' | 'warning' | 'danger' | 'info' | 'neutral' | 'unknown';
 
 /** Who runs the application and who can take over, as the key of a sentence and its nodes. */
 export interface Summary {

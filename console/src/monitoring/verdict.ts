@@ -1,5 +1,5 @@
 import type { Schema } from '../api/types';
-import { isActive, isChanging, isIn, type ModuleView } from '../live/moduleView';
+import { isActive, isChanging, isIn, type ModuleView, nodeNames } from '../live/moduleView';
 import type { Tone } from './summary';
 
 type Matter = Schema<'ClusterStatusFinding'>;
@@ -48,11 +48,12 @@ export interface Verdict {
     | 'critical'
     | 'attention'
     | 'planned'
+    | 'silent'
     | 'checking'
     | 'well';
   tone: Tone;
-  /** The modules that the headline names. */
-  modules?: string[];
+  /** The modules or nodes that the headline names. */
+  names?: string[];
   count?: number;
 }
 
@@ -67,10 +68,10 @@ interface Facts {
 export function verdictOf({ status, modules, disagreements, isStale }: Facts): Verdict {
   const about = (key: Verdict['key'], names: string[]): Verdict => {
     const distinct = [...new Set(names)];
-    return { key, tone: 'danger', modules: distinct, count: distinct.length };
+    return { key, tone: 'danger', names: distinct, count: distinct.length };
   };
   const names = (items: { module: string }[]) => items.map((each) => each.module);
-  if (isStale) return { key: 'stale', tone: 'neutral' };
+  if (isStale) return { key: 'stale', tone: 'unknown' };
   const split = modules.filter(hasSplitBrain);
   if (split.length > 0) return about('splitBrain', names(split));
   if (disagreements.length > 0) return about('disagreement', names(disagreements));
@@ -90,6 +91,8 @@ export function verdictOf({ status, modules, disagreements, isStale }: Facts): V
     return { key: count > 0 ? 'attention' : 'planned', tone: 'warning', count };
   }
   // The next report can take seconds, and the events are already ahead of this one.
+  const silent = modules.flatMap(({ nodes }) => nodes.filter((each) => !each.isReachable));
+  if (silent.length > 0) return { ...about('silent', nodeNames(silent)), tone: 'warning' };
   const isCurrent = modules.every((each) => each.report);
   return isCurrent ? { key: 'well', tone: 'success' } : { key: 'checking', tone: 'info' };
 }
