@@ -20,7 +20,7 @@ checkout = rm -rf target/before && git clone -q . target/before && git -C target
 # Java compiles for speed here, as it does in use.
 LONG_LAB := mvn -B -pl lab test -Pacceptance -Dlab.java.options=
 
-.PHONY: help test test-all prepare-demo prepare-test prepare-packages unit check formatted lint format sim dist packages check-packages test-packages test-month try-packages lab stories compatibility demo bench soak days classes clean
+.PHONY: help test test-all prepare-demo prepare-test prepare-packages unit check formatted lint format sim dist packages check-packages test-packages test-month try-packages lab stories screenshot compatibility demo bench soak days classes clean
 
 help:
 	@echo "make test     unit tests, the main acceptance tests and the main stories, then the time of each class"
@@ -37,6 +37,7 @@ help:
 	@echo "make try-packages  installs, upgrades and removes them on two hosts with systemd"
 	@echo "make lab      acceptance tests on lab hosts: TEST=MirrorTest for one class, SEED and ACTS for AdministratorTest"
 	@echo "make stories  the console in Chromium against lab hosts: STORY=file for one"
+	@echo "make screenshot  renews the README's picture of the console"
 	@echo "make compatibility  the acceptance tests of the first release on today's tree: TEST as above"
 	@echo "make demo     a failover on two hosts, a farm of three, then the web console: ARGS=--exit to end by itself"
 	@echo "make bench    figures and their baselines: AREA=console, failover, farm, footprint, replication, resync, sim, web; QUICK=1; for replication BEFORE=commit"
@@ -118,6 +119,10 @@ lab: prepare-test $(BUILT)
 stories: prepare-test $(BUILT)
 	$(MVN) compile -pl lab
 	$(NPM_RUN) stories $(STORY_OPTIONS) $(notdir $(STORY))
+
+screenshot: prepare-test $(BUILT)
+	$(MVN) compile -pl lab
+	$(NPM_RUN) readme
 
 # The first release's own tests drive today's tree, as scripts that were written for it would.
 compatibility: prepare-test $(BUILT)

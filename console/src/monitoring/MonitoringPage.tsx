@@ -18,7 +18,7 @@ export function MonitoringPage() {
   const isStale = useLive((live) => live.staleSince !== undefined);
   return (
     <>
-      <PageHeader title={t('title')} help="states" />
+      <PageHeader title={t('title')} help="console#monitoring" />
       <PageSection hasBodyWrapper={false} className="sk-monitoring">
         {error && !(status && isStale) && <ErrorAlert error={error} onRetry={refetch} />}
         {status && <Cluster status={status} isStale={isStale || error !== null} />}

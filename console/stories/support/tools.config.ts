@@ -1,7 +1,7 @@
 import { defineConfig } from '@playwright/test';
 import stories from '../../playwright.config';
 
-/** Runs the *.tool.ts files, which use a running lab and are not stories. */
+/** Runs the *.tool.ts files, which use a lab but are not stories. */
 export default defineConfig({
   ...stories,
   testDir: '.',
