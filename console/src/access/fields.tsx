@@ -18,9 +18,10 @@ interface FieldProps {
   hint?: string;
   fault?: string;
   isPassword?: boolean;
+  autoFocus?: boolean;
 }
 
-function Field({ label, value, onChange, hint, fault, isPassword }: FieldProps) {
+function Field({ label, value, onChange, hint, fault, isPassword, autoFocus }: FieldProps) {
   const id = useId();
   // The first characters of a password are always too few.
   const [wasLeft, setLeft] = useState(false);
@@ -29,6 +30,7 @@ function Field({ label, value, onChange, hint, fault, isPassword }: FieldProps) 
     <FormGroup label={label} fieldId={id}>
       <TextInput
         id={id}
+        autoFocus={autoFocus}
         type={isPassword ? 'password' : 'text'}
         autoComplete={isPassword ? 'new-password' : 'off'}
         autoCapitalize="none"
@@ -60,6 +62,7 @@ export function useNameField(existing: readonly string[]) {
   const fault = nameFault(value, taken);
   const field = (
     <Field
+      autoFocus
       label={t('name.label')}
       hint={t('name.hint')}
       fault={fault && t(`name.${fault}`, { name: value })}
@@ -71,7 +74,7 @@ export function useNameField(existing: readonly string[]) {
 }
 
 /** The two fields for a new password. */
-export function usePasswordFields() {
+export function usePasswordFields({ autoFocus = false } = {}) {
   const { t } = useTranslation('access');
   const [value, setValue] = useState('');
   const [repeated, setRepeated] = useState('');
@@ -80,6 +83,7 @@ export function usePasswordFields() {
     <>
       <Field
         isPassword
+        autoFocus={autoFocus}
         label={t('password.label')}
         hint={t('password.hint')}
         fault={fault && t(`password.${fault}`)}

@@ -60,8 +60,10 @@ export function TokenDialog({ created, onClose }: { created: NewKey; onClose: ()
         <div data-token>
           <Command text={created.token} />
         </div>
-        <p className="sk-subtle sk-token-example">{t('token.example')}</p>
-        <Command text={example} />
+        <div className="sk-token-example">
+          <p className="sk-subtle">{t('token.example')}</p>
+          <Command text={example} />
+        </div>
       </ModalBody>
       <ModalFooter>
         <Button onClick={onClose}>{t('token.stored')}</Button>

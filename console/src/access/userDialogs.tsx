@@ -68,7 +68,7 @@ export function RoleDialog({ user, isSelf, onDone, onClose }: Props) {
 
 export function PasswordDialog({ user: { name }, isSelf, onDone, onClose }: Props) {
   const { t } = useTranslation('access');
-  const password = usePasswordFields();
+  const password = usePasswordFields({ autoFocus: true });
   return (
     <ConfirmDialog
       title={t('password.title', { name })}

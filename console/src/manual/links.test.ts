@@ -10,6 +10,12 @@ const sources = import.meta.glob<string>(['../**/*.{ts,tsx}', '!../**/*.test.ts'
 /** Such as help="cluster", help: 'userconfig#rfs', <HelpLink page="states" /> and "/manual/states". */
 const HELP = /(?:\bhelp(?:=|: )|<HelpLink page=)["']([\w#-]+)["']|["']\/manual\/([\w#-]+)["']/g;
 
+/** A page that chooses among several has them in a table named HELP. */
+function inHelpTable(source: string): string[] {
+  const table = /const HELP\b[^=]*= \{([^}]*)\}/.exec(source)?.[1] ?? '';
+  return [...table.matchAll(/: '([^']*)'/g)].map((match) => match[1] ?? '');
+}
+
 async function broken(links: string[]): Promise<string[]> {
   const found = await Promise.all(
     links.map(async (link) => {
@@ -23,7 +29,9 @@ async function broken(links: string[]): Promise<string[]> {
 
 test('each Help link leads to a page and a heading of the manual', async () => {
   const links = Object.values(sources).flatMap((source) =>
-    [...source.matchAll(HELP)].map((match) => match[1] ?? match[2] ?? ''),
+    [...source.matchAll(HELP)]
+      .map((match) => match[1] ?? match[2] ?? '')
+      .concat(inHelpTable(source)),
   );
   expect(links).toContain('web-users');
   expect(await broken(links)).toEqual([]);

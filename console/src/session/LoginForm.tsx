@@ -1,4 +1,4 @@
-import { Button, Form, FormGroup, TextInput } from '@patternfly/react-core';
+import { Alert, Button, Form, FormGroup, TextInput } from '@patternfly/react-core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -58,7 +58,7 @@ function PasswordForm({ user }: { user?: string }) {
         if (!login.isPending) login.mutate();
       }}
     >
-      {login.error && <ErrorAlert error={login.error} />}
+      {login.error && <Refusal error={login.error} />}
       <FormGroup label={t('login.name')} fieldId="login-name">
         <TextInput
           id="login-name"
@@ -89,4 +89,11 @@ function PasswordForm({ user }: { user?: string }) {
       </Button>
     </Form>
   );
+}
+
+/** The usual refusal is translated. Others, such as a missing role, keep the node's words. */
+function Refusal({ error }: { error: Error }) {
+  const { t } = useTranslation('shell');
+  if (error.message !== 'wrong user name or password') return <ErrorAlert error={error} />;
+  return <Alert variant="danger" isInline role="alert" component="p" title={t('login.wrong')} />;
 }

@@ -12,7 +12,7 @@ import {
 } from '@patternfly/react-core';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Link, Outlet } from 'react-router';
+import { Link, Outlet, useNavigation } from 'react-router';
 import { ActionHost } from '../actions/ActionHost';
 import { JobsButton } from '../actions/JobsButton';
 import type { Schema } from '../api/types';
@@ -69,6 +69,7 @@ export function Frame({ session }: { session: Session }) {
       }
     >
       <Updates />
+      <PageLoading />
       <ConnectionNotice />
       <UpgradeNotice />
       <Banners />
@@ -83,6 +84,13 @@ function Updates() {
   useStatusUpdates();
   useNotifications();
   return null;
+}
+
+/** The previous page stays until the code of the next one has arrived. */
+function PageLoading() {
+  const { t } = useTranslation();
+  if (useNavigation().state === 'idle') return null;
+  return <div className="sk-page-loading" role="progressbar" aria-label={t('loading')} />;
 }
 
 function Header({ session, sidebar }: { session: Session; sidebar: Sidebar }) {
