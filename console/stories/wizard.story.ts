@@ -1,0 +1,198 @@
+import type { Page } from '@playwright/test';
+import { expect, openConsole, openLab, review, test, TRANSITION } from './support';
+import { editorText, ModuleWizard, setEditorText } from './support/wizard';
+
+const lab = openLab('cluster');
+const { node1, node2 } = lab;
+
+const XML = '$SAFE/modules/notes/conf/userconfig.xml';
+const APPLIED = '$SAFE/private/modules/notes';
+
+async function open(page: Page): Promise<ModuleWizard> {
+  await openConsole(page, node1, '/configuration/modules/notes/config/');
+  return new ModuleWizard(page);
+}
+
+test('form and XML are one text, which the product checks', async ({ page }) => {
+  await openConsole(page, node1, '/configuration/modules/nothing/config');
+  await expect(page.getByRole('alert').filter({ hasText: 'nothing' })).toBeVisible();
+
+  await node1.safekit('module', 'install', '-m', 'notes', 'notes.safe');
+  const template = await node1.sh(`cat ${XML}`);
+  const wizard = await open(page);
+  await page.getByRole('textbox', { name: 'VIRTUAL_IP', exact: true }).fill(lab.virtualIp());
+  await wizard.editXml((xml) =>
+    xml.replace('/safekit-notes', lab.replicated).replace('<rfs>', '<rfs><!-- données -->'),
+  );
+  await wizard.showForm();
+  await expect(page.getByRole('textbox', { name: 'DIRECTORY', exact: true })).toHaveValue(
+    lab.replicated,
+  );
+  await page.getByRole('textbox', { name: 'PORT', exact: true }).fill('8081');
+  await expect(page.getByText(/^No errors/)).toBeVisible();
+  await review(page, 'wizard-form');
+
+  // Completion writes a value that the product refuses once a letter is added.
+  const editor = await wizard.showXml();
+  await editor.press('Control+Home');
+  for (let line = 1; line < 9; line++) await editor.press('ArrowDown');
+  for (const key of ['End', 'ArrowLeft']) await editor.press(key);
+  await editor.pressSequentially(' time');
+  await page.getByRole('option', { name: /^timeout/ }).click();
+  await editor.pressSequentially('="soon"');
+  const findings = page.getByRole('list', { name: 'Errors and warnings' });
+  await expect(findings).toContainText(/Line 9 .*soon/);
+  await expect(page.locator('.cm-line', { has: page.locator('.cm-lintRange-error') })).toHaveText(
+    '<heart timeout="soon">',
+  );
+  await review(page, 'wizard-xml');
+  await editor.press('Tab');
+  await expect(findings.getByRole('button').first()).toBeFocused();
+  await wizard.goTo('review');
+  await expect(page.getByText('The configuration has errors')).toBeVisible();
+  await expect(wizard.button('Save and apply')).toBeDisabled();
+  await wizard.editXml((xml) => xml.replace('"soon"', '"%TIMEOUT%"'));
+  await expect(findings).toContainText('a web request has no environment variables');
+  await wizard.editXml((xml) => xml.replace('%TIMEOUT%', '12s'));
+
+  await wizard.goTo('review');
+  await wizard.button('Save and check').click();
+  await expect(page.getByText('The files are saved on node1 and have no errors.')).toBeVisible();
+  expect(await node1.sh(`cat ${XML}`)).toBe(
+    template
+      .replace('10.1.0.126', lab.virtualIp())
+      .replace('/safekit-notes', lab.replicated)
+      .replace('"8080"', '"8081"')
+      .replace('<heart>', '<heart timeout="12s">')
+      .replace('<rfs>', '<rfs><!-- données -->'),
+  );
+});
+
+test('a script is added, and the mirror starts for the first time', async ({ page }) => {
+  await node1.write(`${lab.replicated}/leftover`, 'old');
+  await node2.write(`${lab.replicated}/notes.txt`, 'the data\n');
+  const wizard = await open(page);
+  await wizard.goTo('scripts');
+  await wizard.button('Add a script').click();
+  for (const name of ['start_prim', 'my script']) {
+    await page.getByLabel('File name').fill(name);
+    await expect(wizard.button('Add')).toBeDisabled();
+  }
+  await wizard.button('Cancel').click();
+  await wizard.setScript('update', '#!/bin/sh\r\necho "$3" >"$SAFEUSERVAR/updated"\r\n');
+  await wizard.setScript('confcheck', '#!/bin/sh\necho "no licence here"\nexit 1\n');
+  await review(page, 'wizard-scripts');
+  await wizard.goTo('key');
+  await page.getByRole('radio', { name: 'Give the module a key of its own' }).check();
+  await review(page, 'wizard-key');
+
+  await wizard.goTo('review');
+  await expect(wizard.node(node2)).toContainText('the module is new on this node');
+  await wizard.button('Save and apply').click();
+  await expect(wizard.node(node2)).toContainText('Not applied');
+  await expect(page.getByText('no licence here')).toBeVisible();
+  await review(page, 'wizard-refused');
+  await wizard.showScript('confcheck');
+  await wizard.confirm('Delete confcheck');
+  await wizard.apply();
+  await node2.sh(
+    `cd ${APPLIED} && [ -x bin/update -a ! -e bin/confcheck -a -s conf/modulekey.dat ]`,
+  );
+  expect(await node2.sh(`cat ${APPLIED}/bin/update`)).not.toContain('\r');
+
+  await wizard.button('Start notes for the first time').click();
+  const dialog = page.getByRole('dialog');
+  await expect(dialog).toContainText(`${lab.replicated}: 1 file, 9 bytes`);
+  await expect(wizard.button('Start')).toBeDisabled();
+  await dialog.getByRole('radio', { name: 'node2' }).check();
+  await expect(dialog).toContainText('node1 first saves them in a quarantine');
+  await review(page, 'wizard-first-start');
+  await wizard.button('Cancel').click();
+  await node2.safekit('start', '-m', 'notes');
+  await expect(wizard.node(node2)).toContainText('Waiting (WAIT)');
+  await wizard.firstStart(node2);
+  await node2.becomes('PRIM Ready');
+  await expect(wizard.node(node1)).toContainText('Secondary (SECOND)');
+  expect(await node1.sh(`ls ${lab.replicated}`)).toBe('notes.txt');
+  expect(await node1.safekit('status')).toContain('node1 had before its first resync');
+  await review(page, 'wizard-result');
+});
+
+test('edits survive a reload, a login and a change by somebody else', async ({ page }) => {
+  const wizard = await open(page);
+  page.on('dialog', (question) => question.accept());
+  await wizard.setScript('poststop', '#!/bin/sh\n');
+  await wizard.button('Reload').click();
+  await wizard.button('Discard and reload').click();
+  await expect(page.getByRole('tab', { name: 'poststop' })).toBeHidden();
+
+  await wizard.editXml((xml) => xml.replace('polltimer="5s"', 'polltimer="6s"'));
+  await wizard.button('Exit').click();
+  await page.getByRole('dialog', { name: 'Discard your edits?' }).getByText('Cancel').click();
+  await page.reload();
+  const editor = page.getByRole('textbox', { name: 'userconfig.xml' });
+  expect(await editorText(editor)).toContain('polltimer="6s"');
+  await page.context().clearCookies();
+  await open(page);
+
+  await wizard.goTo('review');
+  await expect(wizard.node(node2)).toContainText('while it keeps running');
+  await node1.sh(`sed -i 's/polltimer="5s"/polltimer="7s"/; s/A small web/Our web/' ${XML}`);
+  await wizard.button('Save and apply').click();
+  await expect(page.getByText('Nothing was applied, because somebody else')).toBeVisible();
+  await review(page, 'wizard-conflict');
+  await wizard.button('Merge both changes').click();
+  await wizard.goTo('review');
+  await expect(wizard.button('Save and check')).toBeDisabled();
+  const merged = await wizard.xml();
+  expect(merged).toMatch(/Our web.*<<<<<<<.*"6s".*=======.*"7s".*>>>>>>>/s);
+  await setEditorText(editor, merged.replace(/<<<<<<<.*\n(.*\n)=======\n.*\n>>>>>>>.*\n/, '$1'));
+
+  await wizard.goTo('review');
+  await expect(page.locator('.sk-diff-removed')).toContainText(['A small web', 'polltimer="5s"']);
+  await expect(page.locator('.sk-diff-added')).toContainText(['Our web', 'polltimer="6s"']);
+  await expect(wizard.node(node1)).toContainText('polltimer');
+  await review(page, 'wizard-review');
+  await node2.sh('rm -f $SAFEVAR/modules/notes/updated');
+  await wizard.apply();
+  await expect
+    .poll(async () => (await node2.trySh('cat $SAFEVAR/modules/notes/updated')).out)
+    .toBe('update\n');
+  expect(await node2.state()).toBe('PRIM Ready');
+});
+
+test('a change that needs a stop waits for it', async ({ page }) => {
+  const wizard = await open(page);
+  await wizard.goTo('key');
+  await page.getByRole('radio', { name: "Use the cluster's key" }).check();
+  await wizard.goTo('review');
+  await expect(wizard.button('Stop on node1')).toBeVisible();
+
+  await wizard.editXml((xml) => xml.replace(lab.virtualIp(), lab.virtualIp(1)));
+  await wizard.goTo('review');
+  await expect(wizard.node(node2)).toContainText('This needs a stop of the module.');
+  await expect(wizard.button('Save and apply')).toBeDisabled();
+  await review(page, 'wizard-needs-stop');
+  await wizard.confirm('Stop notes on all nodes');
+  await wizard.apply();
+  await node2.sh(`[ ! -e ${APPLIED}/conf/modulekey.dat ]`);
+  await wizard.confirm('Start notes on all nodes');
+  await node2.becomes('PRIM Ready');
+  await lab.client(`curl -fs http://${lab.virtualIp(1)}:8081/health`);
+});
+
+test('a node that is down gets the configuration when it returns', async ({ page }) => {
+  const wizard = await open(page);
+  await wizard.editXml((xml) => xml.replace('polltimer="6s"', 'polltimer="8s"'));
+  await node2.powerOff();
+  await node1.becomes('ALONE Ready');
+  await wizard.goTo('review');
+  await expect(wizard.node(node2)).toContainText('is unreachable', { timeout: TRANSITION });
+  await wizard.apply();
+  await expect(wizard.node(node2)).toContainText('Not applied yet');
+  await review(page, 'wizard-node-down');
+  await node2.powerOn();
+  await expect
+    .poll(() => node2.sh(`cat ${APPLIED}/conf/userconfig.xml`), { timeout: TRANSITION })
+    .toContain('polltimer="8s"');
+});
