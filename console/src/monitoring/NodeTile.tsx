@@ -9,7 +9,7 @@ import { modulePath } from '../actions/offers';
 import { isActive, isChanging, isIn, type ModuleView, type NodeView } from '../live/moduleView';
 import { StateLabel } from '../ui/StateLabel';
 import { Ago } from '../ui/Time';
-import { numberIn } from './links';
+import { hasDiverged, numberIn } from './links';
 
 const COPIES = ['new', 'good', 'same', 'old', 'mixed'] as const;
 
@@ -113,7 +113,7 @@ function Facts(props: Props) {
   const { t } = useTranslation('monitoring');
   const { view, target } = props;
   const { layout } = view;
-  const copy = COPIES.find((each) => each === target.report?.copy);
+  const copy = hasDiverged(view) ? 'diverged' : COPIES.find((each) => each === target.report?.copy);
   const rule = isIn(target, 'WAIT NotReady') && target.report?.rule;
   return (
     <>

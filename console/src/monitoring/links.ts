@@ -45,6 +45,17 @@ export function replicationOf({ nodes, report }: ModuleView): Replication {
   return { key: 'off', tone: 'warning', backlog: numberIn(resources['rfs.unreplicated_bytes']) };
 }
 
+/** After a split brain, each node reports its own data as up to date although they differ. */
+export function hasDiverged({ nodes }: ModuleView): boolean {
+  const claims = nodes.filter(
+    ({ report }) =>
+      report?.copy === 'good' &&
+      report.substate !== 'Transient' &&
+      ['ALONE', 'WAIT', 'STOP'].includes(report.state),
+  );
+  return claims.length > 1;
+}
+
 export interface Heartbeat {
   key: keyof typeof texts.heartbeat.state;
   tone: Tone;

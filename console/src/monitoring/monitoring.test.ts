@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { example } from '../live/moduleView.fixture';
-import { heartbeatOf, replicationOf } from './links';
+import { hasDiverged, heartbeatOf, replicationOf } from './links';
 import { summaryOf } from './summary';
 import { disagreementsOf, verdictOf } from './verdict';
 
@@ -34,6 +34,13 @@ test('a role does not prove that the application runs', () => {
   expect(summaryOf(view).key).toBe('protected');
   expect(summaryOf({ ...view, report: { serving: [], safe: true } }).key).toBe('failing');
   expect(summaryOf({ ...view, report: { serving: ['node1'], safe: false } }).key).toBe('unsafe');
+});
+
+test('two copies are up to date only while the nodes are paired', () => {
+  expect(hasDiverged(mirror('PRIM Ready', 'SECOND Ready').view)).toBe(false);
+  expect(hasDiverged(mirror('ALONE Ready', 'ALONE Ready').view)).toBe(true);
+  const outdated = { state: 'STOP NotReady', copy: 'old' };
+  expect(hasDiverged(mirror('ALONE Ready', outdated).view)).toBe(false);
 });
 
 test('a resync has a direction and the progress that its source reports', () => {

@@ -58,7 +58,11 @@ function ofMirror(view: ModuleView, active: NodeView[], others: NodeView[]): Cho
   if (isIn(peer, 'SECOND Transient') && isIn(primary, 'ALONE')) return ['resyncing', 'info'];
   if (!isIn(peer, 'SECOND Ready') || !isIn(primary, 'PRIM')) return ['noStandby', 'warning'];
   if (view.report?.safe === false) return ['unsafe', 'warning'];
-  return hasFailover(peer) ? ['protected', 'success'] : ['noFailover', 'warning'];
+  if (!hasFailover(peer)) return ['noFailover', 'warning'];
+  const hasLostNetwork = view.layout?.heartbeats.some(({ resource }) =>
+    view.nodes.some((each) => each.resources[resource] === 'down'),
+  );
+  return hasLostNetwork ? ['heartbeatDown', 'warning'] : ['protected', 'success'];
 }
 
 function ofFarm(view: ModuleView, active: NodeView[], others: NodeView[]): Choice {
