@@ -37,7 +37,7 @@ export function ActionMenu({ label, text, view, groups }: Props) {
       onSelect={() => setOpen(false)}
       shouldFocusToggleOnSelect
       isScrollable
-      maxMenuHeight="min(34rem, 60vh)"
+      maxMenuHeight="min(38rem, 70vh)"
       popperProps={{ position: 'end', preventOverflow: true }}
       toggle={(ref) => (
         <MenuToggle

@@ -48,7 +48,9 @@ function Toast({ job }: { job: Announcement }) {
       }
     >
       <p>{t(`outcome.${state}`)}</p>
-      {data && (state === 'RUNNING' || state === 'FAILED') && <JobDetails report={data} />}
+      {data && (state === 'RUNNING' || state === 'FAILED') && (
+        <JobDetails report={{ ...data, steps: data.steps.slice(-1) }} />
+      )}
     </Alert>
   );
 }

@@ -1,4 +1,4 @@
-import { Button, Spinner } from '@patternfly/react-core';
+import { Badge, Button } from '@patternfly/react-core';
 import TasksIcon from '@patternfly/react-icons/dist/esm/icons/tasks-icon';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -17,7 +17,11 @@ export function JobsButton() {
         variant="plain"
         aria-label={label}
         title={label}
-        icon={count > 0 ? <Spinner isInline aria-hidden /> : <TasksIcon />}
+        icon={
+          <>
+            <TasksIcon /> {count > 0 && <Badge>{count}</Badge>}
+          </>
+        }
         onClick={() => setOpen(true)}
       />
       {isOpen && <JobsDialog onClose={() => setOpen(false)} />}

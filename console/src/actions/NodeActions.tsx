@@ -63,8 +63,13 @@ function useGroups(view: ModuleView, target: NodeView): ActionGroup[] {
   if (isMirror && isIn(target, 'STOP', 'WAIT')) {
     forced.unshift('prim', 'primforce', 'second', 'secondFull');
   }
-  const switches = SWITCHES.filter((name) => isMirror || name !== 'failover').map((name): Kind =>
-    target.resources[`usersetting.${name}`] === 'off' ? `${name}On` : `${name}Off`,
+  const switches = SWITCHES.filter((name) => isMirror || name !== 'failover').flatMap(
+    (name): Kind[] => {
+      const value = target.resources[`usersetting.${name}`];
+      if (value === 'off') return [`${name}On`];
+      // The other switches are on by default, but the start at boot may be unset.
+      return name === 'boot' && value !== 'on' ? ['bootOn', 'bootOff'] : [`${name}Off`];
+    },
   );
   return [
     { actions: actions(usual) },

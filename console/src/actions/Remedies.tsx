@@ -7,7 +7,7 @@ import type { ModuleView } from '../live/moduleView';
 import { useModule } from '../live/useModules';
 import { Command } from '../ui/Command';
 import { ActionButton } from './ActionButton';
-import { isFirstStart, type Offer, offersFor } from './offers';
+import { isFirstStart, isPartOfNext, type Offer, offersFor } from './offers';
 import './actions.css';
 
 /** The steps that fix a problem, in their order. A step with a condition begins a new line. */
@@ -19,8 +19,9 @@ export function Remedies({ steps }: { steps: Schema<'Remedy'>[] }) {
   if (isFirstStart(steps, view)) {
     lines.push({ when: '', offers: [{ action: { kind: 'firstStart', module, node: '' } }] });
   } else {
-    for (const step of steps) {
+    for (const [index, step] of steps.entries()) {
       if (step.when || lines.length === 0) lines.push({ when: step.when, offers: [] });
+      if (isPartOfNext(step, steps[index + 1])) continue;
       lines.at(-1)?.offers.push(...offersFor(step, self, view));
     }
   }

@@ -80,3 +80,13 @@ export function isFirstStart(steps: Schema<'Remedy'>[], view?: ModuleView): bool
   const choosesPrimary = steps.some((step) => step.action?.operation === 'prim');
   return choosesPrimary && view !== undefined && needsFirstStart(view);
 }
+
+/** The button for a start as primary stops first. A separate stop would make the remedy vanish. */
+export function isPartOfNext(step: Schema<'Remedy'>, next?: Schema<'Remedy'>): boolean {
+  return (
+    step.action?.operation === 'stop' &&
+    next?.action?.operation === 'prim' &&
+    next.node === step.node &&
+    !next.when
+  );
+}

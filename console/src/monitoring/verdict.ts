@@ -45,6 +45,7 @@ export interface Verdict {
     | 'splitBrain'
     | 'disagreement'
     | 'down'
+    | 'maybeDown'
     | 'critical'
     | 'attention'
     | 'planned'
@@ -77,15 +78,13 @@ export function verdictOf({ status, modules, disagreements, isStale }: Facts): V
   if (disagreements.length > 0) return about('disagreement', names(disagreements));
   const count = problemsOf(status.matters).filter((each) => each.level !== 'well').length;
   if (status.level === 'down') {
-    const down = status.modules.filter(
-      ({ module, serving, known }) =>
-        known &&
+    const idle = status.modules.filter(
+      ({ module, serving }) =>
         serving.length === 0 &&
         status.matters.some((each) => each.module === module && each.level === 'down'),
     );
-    return down.length > 0
-      ? about('down', names(down))
-      : { key: 'critical', tone: 'danger', count };
+    if (idle.length === 0) return { key: 'critical', tone: 'danger' };
+    return about(idle.every((each) => each.known) ? 'down' : 'maybeDown', names(idle));
   }
   if (status.level !== 'well') {
     return { key: count > 0 ? 'attention' : 'planned', tone: 'warning', count };

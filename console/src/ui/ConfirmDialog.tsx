@@ -13,6 +13,7 @@ import { type ReactNode, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Command } from './Command';
 import { ErrorAlert } from './ErrorAlert';
+import './ui.css';
 
 interface Props {
   title: string;
@@ -43,6 +44,7 @@ export function ConfirmDialog(props: Props) {
   const isDisabled = props.isDisabled || action.isPending || !isConfirmed;
   return (
     <Modal
+      className="sk-confirm"
       isOpen
       variant={props.isWide ? 'medium' : 'small'}
       onClose={onClose}
