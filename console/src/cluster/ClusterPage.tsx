@@ -59,7 +59,7 @@ export function ClusterPage() {
         <UnconfigureDialog
           status={status.data}
           onDone={(done) => {
-            setReport(done);
+            setReport({ ...done, unconfirmed: t('unconfigure.unconfirmed') });
             void queryClient.invalidateQueries();
           }}
           onClose={() => setUnconfiguring(false)}

@@ -1,5 +1,6 @@
 import { Alert, AlertActionCloseButton, Stack } from '@patternfly/react-core';
 import { useTranslation } from 'react-i18next';
+import { hasCode } from '../api/errors';
 import { ErrorAlert } from '../ui/ErrorAlert';
 import { JobProgress } from '../ui/JobProgress';
 import type { NodeResult } from './nodeJobs';
@@ -7,15 +8,22 @@ import type { NodeResult } from './nodeJobs';
 export interface Report {
   title: string;
   results: NodeResult[];
+  /** What it means for this action if a node stops answering. */
+  unconfirmed?: string;
+}
+
+/** The node has started the job, and has stopped answering before it reported the outcome. */
+function isUnconfirmed({ job, error }: NodeResult): boolean {
+  return job?.job.state === 'RUNNING' && hasCode(error, 'UNREACHABLE', 'TIMEOUT');
 }
 
 /** The outcome of an action on several nodes, with what each of them has reported. */
 export function NodeResults({ report, onClose }: { report: Report; onClose: () => void }) {
   const { t } = useTranslation('cluster');
-  const hasFailed = report.results.some(({ error }) => error);
+  const hasFailed = report.results.some((each) => each.error && !isUnconfirmed(each));
   return (
     <Alert
-      variant={hasFailed ? 'danger' : 'success'}
+      variant={hasFailed ? 'danger' : report.results.some(isUnconfirmed) ? 'info' : 'success'}
       isInline
       role="status"
       component="p"
@@ -23,13 +31,22 @@ export function NodeResults({ report, onClose }: { report: Report; onClose: () =
       actionClose={<AlertActionCloseButton aria-label={t('dismiss')} onClose={onClose} />}
     >
       <Stack hasGutter>
-        {report.results.map(({ node, job, error }) => (
-          <div key={node}>
-            <strong>{t(error ? 'failedOn' : 'doneOn', { node: node || t('thisNode') })}</strong>
-            {job && <JobProgress job={job} />}
-            {error && <ErrorAlert error={error} />}
-          </div>
-        ))}
+        {report.results.map((result) => {
+          const { job, error } = result;
+          const node = result.node || t('thisNode');
+          return isUnconfirmed(result) ? (
+            <div key={node}>
+              <strong>{t('startedOn', { node })}</strong>
+              <p>{report.unconfirmed ?? t('unconfirmed')}</p>
+            </div>
+          ) : (
+            <div key={node}>
+              <strong>{t(error ? 'failedOn' : 'doneOn', { node })}</strong>
+              {job && <JobProgress job={job} />}
+              {error && <ErrorAlert error={error} />}
+            </div>
+          );
+        })}
       </Stack>
     </Alert>
   );

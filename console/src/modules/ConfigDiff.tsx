@@ -1,8 +1,11 @@
+import { Stack } from '@patternfly/react-core';
 import { useQuery } from '@tanstack/react-query';
 import { useTranslation } from 'react-i18next';
 import { api, result } from '../api/client';
+import { TextDiff } from '../editor/TextDiff';
 import { Loaded } from '../ui/Loaded';
 import { Output } from '../ui/Output';
+import { changedFiles } from './patch';
 
 interface Props {
   module: string;
@@ -22,7 +25,22 @@ export function ConfigDiff({ module, node, date }: Props) {
   });
   return (
     <Loaded query={query}>
-      {({ changed, diff }) => (changed ? <Output text={diff} /> : <p>{t('noChanges')}</p>)}
+      {({ changed, diff }) => (changed ? <Files diff={diff} /> : <p>{t('noChanges')}</p>)}
     </Loaded>
+  );
+}
+
+function Files({ diff }: { diff: string }) {
+  // Only the diff's own text can show a binary file, or a missing last line break.
+  if (/^(Binary files |\\ )/m.test(diff)) return <Output text={diff} />;
+  return (
+    <Stack hasGutter>
+      {changedFiles(diff).map(({ name, before, after }) => (
+        <div key={name}>
+          <code>{name}</code>
+          <TextDiff before={before} after={after} />
+        </div>
+      ))}
+    </Stack>
   );
 }

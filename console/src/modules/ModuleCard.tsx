@@ -3,7 +3,6 @@ import {
   Button,
   Card,
   CardBody,
-  CardTitle,
   Dropdown,
   DropdownItem,
   DropdownList,
@@ -11,6 +10,7 @@ import {
   FlexItem,
   MenuToggle,
   Stack,
+  Title,
 } from '@patternfly/react-core';
 import EllipsisIcon from '@patternfly/react-icons/dist/esm/icons/ellipsis-v-icon';
 import { useMutation } from '@tanstack/react-query';
@@ -55,7 +55,7 @@ export function ModuleCard(props: Props) {
         <Stack hasGutter>
           <Flex alignItems={{ default: 'alignItemsCenter' }} gap={{ default: 'gapSm' }}>
             <FlexItem flex={{ default: 'flex_1' }}>
-              <CardTitle component="h2">{module}</CardTitle>
+              <Title headingLevel="h2">{module}</Title>
             </FlexItem>
             <Button
               variant="secondary"
