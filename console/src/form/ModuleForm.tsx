@@ -35,11 +35,17 @@ export function ModuleForm({ text, onChange, findings: reported }: Props) {
   }
   const panels = panelsOf(module.mode, freeLan(module, lans ?? []));
   const others = elsewhere(findings, module, panels);
+  const isRefused = others.some(({ severity }) => severity === 'ERROR');
   return (
     <Form className="sk-form" onSubmit={(event) => event.preventDefault()}>
       <p>{t(`modes.${module.mode}`)}</p>
       {others.length > 0 && (
-        <Alert variant="info" isInline component="h2" title={t('otherFindings')}>
+        <Alert
+          variant={isRefused ? 'danger' : 'info'}
+          isInline
+          component="h2"
+          title={t('otherFindings')}
+        >
           <HelperText>
             <FindingItems findings={others} withLine />
           </HelperText>
