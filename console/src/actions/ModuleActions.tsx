@@ -1,5 +1,4 @@
 import { useTranslation } from 'react-i18next';
-import { useStatus } from '../live/hooks';
 import { type ModuleView, needsFirstStart } from '../live/moduleView';
 import { useHasRole } from '../session/role';
 import type { Action, Kind } from './action';
@@ -10,9 +9,6 @@ import { ActionMenu } from './ActionMenu';
 export function ModuleActions({ view, isCompact }: { view: ModuleView; isCompact?: boolean }) {
   const { t } = useTranslation('actions');
   const { module } = view;
-  const inMaintenance = useStatus().data?.matters.some(
-    (each) => each.module === module && each.suspension?.kind === 'maintenance',
-  );
   if (!useHasRole('CONTROL')) return null;
   const action = (kind: Kind): Action => ({ kind, module, node: '' });
   const isNew = needsFirstStart(view);
@@ -27,7 +23,7 @@ export function ModuleActions({ view, isCompact }: { view: ModuleView; isCompact
         view={view}
         groups={[
           { actions: [action(isNew ? 'firstStart' : 'startAll'), action('stopAll')] },
-          { actions: [action(inMaintenance ? 'maintenanceOff' : 'maintenanceOn')] },
+          { actions: [action(view.isInMaintenance ? 'maintenanceOff' : 'maintenanceOn')] },
         ]}
       />
     </div>

@@ -1,5 +1,4 @@
 import { useTranslation } from 'react-i18next';
-import { useStatus } from '../live/hooks';
 import { isIn, type ModuleView, needsFirstStart, type NodeView } from '../live/moduleView';
 import { useModule } from '../live/useModules';
 import { useHasRole } from '../session/role';
@@ -49,10 +48,7 @@ function likelyKind(view: ModuleView, target: NodeView): Kind | undefined {
 
 function useGroups(view: ModuleView, target: NodeView): ActionGroup[] {
   const { t } = useTranslation('actions');
-  const { node } = target;
-  const isDrained = useStatus().data?.matters.some(
-    ({ suspension }) => suspension?.kind === 'drain' && suspension.node === node,
-  );
+  const { node, isDrained } = target;
   const isMirror = view.mode === 'mirror';
   const actions = (kinds: Kind[], module = view.module): Action[] =>
     kinds.map((kind) => ({ kind, module, node }));

@@ -2,7 +2,7 @@ import { api, result } from '../api/client';
 import { ApiError } from '../api/errors';
 import { type Job, runJob } from '../api/jobs';
 import { queryClient, statusQuery } from '../api/queries';
-import type { ModuleView } from '../live/moduleView';
+import { type ModuleView, nodeNames } from '../live/moduleView';
 import { type Action, expectedStates, stopsFirst, SWITCHES } from './action';
 import { announce, dismiss } from './announcements';
 import { openAction } from './useAction';
@@ -18,7 +18,8 @@ export function via(node: string): string | undefined {
  * Runs an action unless the states differ from those in `seen`. Returns when the action is under
  * way, and throws if it is refused. A later outcome is announced under the title.
  */
-export async function runAction(action: Action, seen: ModuleView | undefined, title: string) {
+export async function runAction(wanted: Action, seen: ModuleView | undefined, title: string) {
+  const action = { ...wanted, node: receiverOf(wanted, seen) };
   const node = via(action.node);
   let expect = seen && expectedStates(seen);
   if (seen && stopsFirst(action, seen)) {
@@ -49,6 +50,13 @@ export async function runAction(action: Action, seen: ModuleView | undefined, ti
     dismiss(announcement);
     throw new ApiError(report.problem, report.output.split('\n').filter(Boolean));
   }
+}
+
+/** Maintenance applies to all nodes, but only a node that has the module can order it. */
+function receiverOf({ kind, node }: Action, view?: ModuleView): string {
+  if (!view || !kind.startsWith('maintenance')) return node;
+  const able = nodeNames(view.nodes.filter((each) => each.isReachable));
+  return able.find((name) => via(name) === undefined) ?? able[0] ?? node;
 }
 
 function startJob(action: Action, expect: string | undefined): Promise<{ data?: Job }> {

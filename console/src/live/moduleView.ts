@@ -15,6 +15,7 @@ export interface NodeView {
   unreachableSince?: string;
   /** Whether the cluster's membership, against which `expect` is checked, has lost the node. */
   isLost: boolean;
+  isDrained: boolean;
   report?: Schema<'ClusterStatusInstance'>;
   /** Only the resources that are drawn, so that the others cause no rendering. */
   resources: Record<string, string>;
@@ -30,6 +31,7 @@ export interface ModuleView {
   report?: Pick<Schema<'ClusterStatusModule'>, 'serving' | 'safe'>;
   /** The level of the module's worst problem. */
   level: string;
+  isInMaintenance: boolean;
   /** While the event stream is interrupted: when the connected node was last heard. */
   staleSince?: number;
 }
@@ -75,6 +77,9 @@ export function moduleView(
     layout,
     report: report && isCurrent ? { serving: report.serving, safe: report.safe } : undefined,
     level: matter?.level ?? 'well',
+    isInMaintenance: status.matters.some(
+      (each) => each.module === module && each.suspension?.kind === 'maintenance',
+    ),
     staleSince: live.staleSince,
   };
 }
@@ -94,6 +99,9 @@ function nodeView(module: string, node: string, status: Status, live: LiveState)
     isReachable: !isLost && !isCutOff,
     unreachableSince: isCutOff ? source.since : undefined,
     isLost,
+    isDrained: status.matters.some(
+      ({ suspension }) => suspension?.kind === 'drain' && suspension.node === node,
+    ),
     report,
     resources: drawnResources(instance),
   };
@@ -124,11 +132,9 @@ export function isChanging(node: NodeView): boolean {
 
 /** Whether this secondary would take over by itself. */
 export function hasFailover({ resources }: NodeView): boolean {
-  return resources['usersetting.failover'] !== 'off' && !isInMaintenance({ resources });
-}
-
-export function isInMaintenance({ resources }: Pick<NodeView, 'resources'>): boolean {
-  return resources['usersetting.maintenance'] === 'on';
+  return (
+    resources['usersetting.failover'] !== 'off' && resources['usersetting.maintenance'] !== 'on'
+  );
 }
 
 /** Whether an administrator still has to say which node of a mirror has the data. */

@@ -8,6 +8,6 @@ const ROLES: Role[] = ['MONITOR', 'CONTROL', 'ADMIN'];
 
 /** Whether the user has this role or a higher one. */
 export function useHasRole(role: Role): boolean {
-  const { data } = useQuery(sessionQuery);
-  return data !== undefined && ROLES.indexOf(data.role) >= ROLES.indexOf(role);
+  const { data } = useQuery({ ...sessionQuery, select: (session) => session.role });
+  return data !== undefined && ROLES.indexOf(data) >= ROLES.indexOf(role);
 }
