@@ -8,7 +8,7 @@ import type { ReactNode } from 'react';
 
 export function Facts({ children }: { children: ReactNode }) {
   return (
-    <DescriptionList isCompact autoFitMinModifier={{ default: '15rem' }} isAutoFit>
+    <DescriptionList isCompact className="sk-module-facts">
       {children}
     </DescriptionList>
   );

@@ -9,13 +9,13 @@ import { sentence } from '../ui/text';
 import { Time } from '../ui/Time';
 import { FromNode } from './FromNode';
 import { NodeDown } from './NodeCards';
-import { useModuleView } from './view';
+import { useTab } from './tab';
 
 type Finding = Schema<'HealthReportFinding'>;
 
 export function HealthTab() {
   const { t } = useTranslation('module');
-  const { module, via } = useModuleView();
+  const { module, via } = useTab();
   const query = useLiveQuery(
     {
       queryKey: ['health check', module, via.name],

@@ -5,15 +5,16 @@ import { useTranslation } from 'react-i18next';
 import { api, result } from '../api/client';
 import type { Schema } from '../api/types';
 import { own } from '../live/cluster';
+import { useLiveQuery } from '../live/hooks';
 import { Fact, Facts } from './Fact';
 import { FromNode } from './FromNode';
-import { useLayout } from './layout';
+
 import { NodeDown } from './NodeCards';
-import { useModuleView } from './view';
+import { useTab } from './tab';
 
 export function InformationTab() {
   const { t } = useTranslation('module');
-  const { module, node, via } = useModuleView();
+  const { module, node, via } = useTab();
   const level = useQuery({
     queryKey: ['level of', node.name],
     queryFn: () => result(api(node.name).GET('/level')),
@@ -21,7 +22,14 @@ export function InformationTab() {
   });
   // The addresses of a node matter most while it is down.
   const source = node.isDown ? via : node;
-  const layout = useLayout(source);
+  const layout = useLiveQuery(
+    {
+      queryKey: ['layout of', source.name],
+      queryFn: () => result(api(source.name).GET('/layout')),
+      enabled: !source.isDown,
+    },
+    (event) => event.type === 'JOB',
+  );
   return (
     <>
       <NodeDown node={node}>{t('information.down')}</NodeDown>

@@ -1,14 +1,15 @@
 import { Alert, PageSection } from '@patternfly/react-core';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate, Outlet, useLocation, useParams, useSearchParams } from 'react-router';
-import type { Schema } from '../api/types';
-import { useLive, useStatus } from '../live/hooks';
+import { useStatus } from '../live/hooks';
+import type { ModuleView } from '../live/moduleView';
+import { useModules } from '../live/useModules';
 import { Loaded } from '../ui/Loaded';
 import { PageHeader } from '../ui/PageHeader';
 import { NodeCards } from './NodeCards';
 import { defaultNode, nodesOf, nodeToAsk } from './nodes';
 import { MODULE_TABS, NODE_TABS, type Tab, tabPath } from './paths';
-import { type ModuleView, useModuleView } from './view';
+import { type TabContext, useTab } from './tab';
 import './module.css';
 
 const TABS = [...NODE_TABS, ...MODULE_TABS];
@@ -32,17 +33,17 @@ export function ModulePage() {
   const last = useLocation().pathname.split('/').findLast(Boolean);
   const tab = TABS.find((each) => each === last) ?? 'logs';
   const status = useStatus();
-  const reported = status.data?.modules.find((each) => each.module === module);
-  const mode = MODES.find((each) => each === reported?.mode);
+  const found = useModules(module);
+  const mode = MODES.find((each) => each === found?.[0]?.mode);
   return (
     <>
       <PageHeader title={t(`title.${mode ?? 'module'}`, { module })} help={HELP[tab]} />
       <PageSection className="sk-module" hasBodyWrapper={false}>
-        {status.data ? (
-          <Frame module={module} mode={mode ?? ''} tab={tab} status={status.data} />
-        ) : (
-          <Loaded query={status}>{() => null}</Loaded>
-        )}
+        <Loaded
+          query={{ data: found, error: found ? null : status.error, refetch: status.refetch }}
+        >
+          {([view]) => <Frame module={module} view={view} tab={tab} />}
+        </Loaded>
       </PageSection>
     </>
   );
@@ -50,26 +51,19 @@ export function ModulePage() {
 
 /** Opens the log when the URL names no tab. */
 export function FirstTab() {
-  const { module, node } = useModuleView();
+  const { module, node } = useTab();
   return <Navigate to={tabPath(module, node.name, 'logs')} replace />;
 }
 
-interface FrameProps {
-  module: string;
-  mode: string;
-  tab: Tab;
-  status: Schema<'ClusterStatus'>;
-}
-
-function Frame({ module, mode, tab, status }: FrameProps) {
+function Frame({ module, view, tab }: { module: string; view?: ModuleView; tab: Tab }) {
   const { t } = useTranslation('module');
   const [search] = useSearchParams();
   const wanted = useParams().node ?? search.get('node');
-  const cluster = useLive((live) => live.cluster);
-  const nodes = nodesOf(module, status, cluster);
-  const via = nodeToAsk(nodes, status.node);
-  const node = wanted ? nodes.find(({ name }) => name === wanted) : defaultNode(nodes, status.node);
-  if (!via) {
+  const connected = useStatus().data?.node;
+  const nodes = view ? nodesOf(view) : [];
+  const via = nodeToAsk(nodes, connected);
+  const node = wanted ? nodes.find(({ name }) => name === wanted) : defaultNode(nodes, connected);
+  if (!view || !via) {
     return (
       <Alert variant="warning" isInline component="p" title={t('missing.module', { module })}>
         <Link to="/monitoring">{t('missing.showAll')}</Link>
@@ -77,7 +71,7 @@ function Frame({ module, mode, tab, status }: FrameProps) {
     );
   }
   const isOfNode = tab === 'whatif' || NODE_TABS.some((each) => each === tab);
-  const view = node && { module, mode, nodes, node, via };
+  const context = node && { module, mode: view.mode, layout: view.layout, nodes, node, via };
   return (
     <>
       <NodeCards
@@ -86,10 +80,11 @@ function Frame({ module, mode, tab, status }: FrameProps) {
         selected={isOfNode ? node?.name : undefined}
         tab={isOfNode ? tab : 'logs'}
       />
-      {view ? (
+      {context ? (
         <>
-          <TabLinks view={view} current={tab} />
-          <Outlet key={isOfNode ? `${module}/${view.node.name}` : module} context={view} />
+          {' '}
+          <TabLinks {...context} current={tab} />{' '}
+          <Outlet key={isOfNode ? `${module}/${node.name}` : module} context={context} />
         </>
       ) : (
         <Alert
@@ -103,9 +98,9 @@ function Frame({ module, mode, tab, status }: FrameProps) {
   );
 }
 
-function TabLinks({ view, current }: { view: ModuleView; current: Tab }) {
+function TabLinks({ module, mode, node, current }: TabContext & { current: Tab }) {
   const { t } = useTranslation('module');
-  const hasData = view.mode !== 'farm' && view.mode !== 'light';
+  const hasData = mode !== 'farm' && mode !== 'light';
   const tabs = TABS.filter(
     (tab) => hasData || tab === current || (tab !== 'replication' && tab !== 'quarantine'),
   );
@@ -114,7 +109,7 @@ function TabLinks({ view, current }: { view: ModuleView; current: Tab }) {
       {tabs.map((tab) => (
         <Link
           key={tab}
-          to={tabPath(view.module, view.node.name, tab)}
+          to={tabPath(module, node.name, tab)}
           aria-current={tab === current ? 'page' : undefined}
         >
           {t(`tabs.${tab}`)}

@@ -2,6 +2,7 @@ import { Alert, Label } from '@patternfly/react-core';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { NodeActions } from '../actions/NodeActions';
+import { own } from '../live/cluster';
 import { useLive } from '../live/hooks';
 import { formatDuration } from '../ui/format';
 import { StateLabel } from '../ui/StateLabel';
@@ -57,11 +58,12 @@ function Since({ time }: { time: string }) {
 /** Says that a node is down, and what that means for a tab. Shows nothing for other nodes. */
 export function NodeDown({ node, children }: { node: ModuleNode; children: string }) {
   const { t } = useTranslation('module');
+  const reason = useLive(({ cluster }) => own(cluster, node.name)?.reason);
   if (!node.isDown) return null;
   return (
     <Alert variant="warning" isInline component="p" title={t('nodes.down', { node: node.name })}>
       <p>{children}</p>
-      {node.reason && <p>{t('nodes.reason', { reason: sentence(node.reason) })}</p>}
+      {reason && <p>{t('nodes.reason', { reason: sentence(reason) })}</p>}
     </Alert>
   );
 }

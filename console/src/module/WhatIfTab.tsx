@@ -19,7 +19,7 @@ import { ErrorAlert } from '../ui/ErrorAlert';
 import { NodeDown } from './NodeCards';
 import { kindOf } from './resources/resources';
 import { useResources } from './resources/useResources';
-import { useModuleView } from './view';
+import { useTab } from './tab';
 import { type Assumption, type Question, questionOf, wordsOf } from './whatif';
 
 const BLANK: Assumption = { resource: '', value: 'down', isRemote: false };
@@ -29,7 +29,7 @@ const WITH_RULES = ['tcp', 'ping', 'intf', 'ip', 'module', 'custom'];
 
 export function WhatIfTab() {
   const { t } = useTranslation('module');
-  const { module, node } = useModuleView();
+  const { module, node } = useTab();
   const id = useId();
   const names = useResources().data?.map(({ name }) => name) ?? [];
   const checkers = names.filter((name) => WITH_RULES.includes(kindOf(name).category));
@@ -159,7 +159,7 @@ function Fields({
   onChange: (row: Assumption) => void;
 }) {
   const { t } = useTranslation('module');
-  const { mode, node } = useModuleView();
+  const { mode, node } = useTab();
   const id = useId();
   return (
     <>
@@ -207,7 +207,7 @@ function Outcome({
   question: Question;
 }) {
   const { t } = useTranslation(['module', 'common']);
-  const { module, node } = useModuleView();
+  const { module, node } = useTab();
   return (
     <div className="sk-module-stack sk-module-card">
       <Title headingLevel="h2" size="lg">

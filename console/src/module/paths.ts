@@ -1,3 +1,5 @@
+import { modulePath } from '../actions/offers';
+
 export const NODE_TABS = ['logs', 'resources', 'replication', 'information'] as const;
 export const MODULE_TABS = ['timeline', 'health', 'quarantine', 'whatif'] as const;
 
@@ -5,10 +7,9 @@ export type Tab = (typeof NODE_TABS)[number] | (typeof MODULE_TABS)[number];
 
 /** A tab of the whole module keeps the node in its query, for the way back. */
 export function tabPath(module: string, node: string, tab: Tab): string {
-  const base = '/monitoring/modules/' + encodeURIComponent(module);
   return NODE_TABS.some((each) => each === tab)
-    ? `${base}/nodes/${encodeURIComponent(node)}/${tab}`
-    : `${base}/${tab}?${new URLSearchParams({ node })}`;
+    ? modulePath(module, tab, node)
+    : `${modulePath(module, tab)}?${new URLSearchParams({ node })}`;
 }
 
 /** How many later lines, verbose ones included, are shown above a line that a link selects. */

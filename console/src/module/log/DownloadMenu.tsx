@@ -6,14 +6,14 @@ import { useTranslation } from 'react-i18next';
 import { apiUrl } from '../../api/urls';
 import { download } from '../../ui/download';
 import { ErrorAlert } from '../../ui/ErrorAlert';
-import { useModuleView } from '../view';
+import { useTab } from '../tab';
 import { ALL_LEVELS, type LogFilter } from './log';
 
 const TYPES = { txt: 'text/plain', csv: 'text/csv' };
 
 export function DownloadMenu({ filter }: { filter: LogFilter }) {
   const { t } = useTranslation('module');
-  const { module, node } = useModuleView();
+  const { module, node } = useTab();
   const [isOpen, setOpen] = useState(false);
   const choices = [
     { label: t('log.downloadText'), filter, extension: 'txt' },

@@ -7,7 +7,7 @@ import { Output } from '../../ui/Output';
 import { Time } from '../../ui/Time';
 import { FromNode } from '../FromNode';
 import { SidePanel } from '../SidePanel';
-import { useModuleView } from '../view';
+import { useTab } from '../tab';
 import { ALL_LEVELS, type LogLine, verboseRun } from './log';
 import { logQuery } from './queries';
 
@@ -19,7 +19,7 @@ const OUTPUT_POLL_MS = 3_000;
 /** A line of the log, with the output of its script or the verbose lines that led to it. */
 export function LineDetails({ id, onClose }: { id: number; onClose: () => void }) {
   const { t } = useTranslation('module');
-  const { module, node } = useModuleView();
+  const { module, node } = useTab();
   const query = useQuery({
     ...logQuery(module, node.name, { level: ALL_LEVELS, before: id + 1, limit: MAX_LINES }),
     enabled: !node.isDown,
@@ -83,7 +83,7 @@ function VerboseLines({ earlier, more }: { earlier: LogLine[]; more: boolean }) 
 
 function ScriptOutput({ id }: { id: number }) {
   const { t } = useTranslation('module');
-  const { module, node } = useModuleView();
+  const { module, node } = useTab();
   const params = { path: { module, id } };
   const query = useQuery({
     queryKey: ['script output', module, node.name, id],

@@ -4,7 +4,7 @@ import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { timeZone } from '../../ui/preferences';
 import { UrlInput } from '../UrlInput';
-import { useUrlState } from '../view';
+import { useUrlState } from '../tab';
 import { DownloadMenu } from './DownloadMenu';
 import {
   DEFAULT_LEVELS,

@@ -8,7 +8,7 @@ import { useTranslation } from 'react-i18next';
 import { useLive, useLiveQuery } from '../../live/hooks';
 import { ErrorAlert } from '../../ui/ErrorAlert';
 import { FromNode } from '../FromNode';
-import { useModuleView, useUrlState } from '../view';
+import { useTab, useUrlState } from '../tab';
 import { countNew, isFiltered, type LogFilter, type LogPage } from './log';
 import { LogTable } from './LogTable';
 import { logQuery, readLog } from './queries';
@@ -26,7 +26,7 @@ interface Props {
 /** One page of the log. It takes new lines only while nothing suggests that it is being read. */
 export function LogLines({ filter, before, selected }: Props) {
   const { t } = useTranslation('module');
-  const { module, node } = useModuleView();
+  const { module, node } = useTab();
   const [, update] = useUrlState();
   const box = useRef<HTMLDivElement>(null);
   const [isPaused, setPaused] = useState(false);
@@ -92,7 +92,7 @@ export function LogLines({ filter, before, selected }: Props) {
 }
 
 function useLatest(filter: LogFilter) {
-  const { module, node } = useModuleView();
+  const { module, node } = useTab();
   return useLiveQuery(
     { ...logQuery(module, node.name, filter), enabled: !node.isDown, refetchInterval: POLL_MS },
     (event) => event.type === 'LOG' && event.module === module && event.node === node.name,
@@ -128,7 +128,7 @@ interface NewLinesProps {
 
 function NewLines({ seen, latest, isHeld, onShow }: NewLinesProps) {
   const { t } = useTranslation('module');
-  const { node } = useModuleView();
+  const { node } = useTab();
   const isStale = useLive((live) => live.staleSince !== undefined);
   if (!seen || !latest) return null;
   const { count, isExact } = countNew(seen, latest);
@@ -152,7 +152,7 @@ interface PagerProps {
 
 function Pager({ filter, page, isFirst, turnTo }: PagerProps) {
   const { t } = useTranslation('module');
-  const { module, node } = useModuleView();
+  const { module, node } = useTab();
   const newer = useMutation({
     mutationFn: () => readLog(module, node.name, { ...filter, after: page?.lines[0]?.id ?? 0 }),
     gcTime: 0,

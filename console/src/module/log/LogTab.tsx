@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { useDebounced } from '../../ui/useDebounced';
 import { NodeDown } from '../NodeCards';
 import { PanelHint } from '../SidePanel';
-import { useModuleView, useUrlState } from '../view';
+import { useTab, useUrlState } from '../tab';
 import { LineDetails } from './LineDetails';
 import { filterOf, idOf } from './log';
 import { LogFilters } from './LogFilters';
@@ -11,7 +11,7 @@ import './log.css';
 
 export function LogTab() {
   const { t } = useTranslation('module');
-  const { node } = useModuleView();
+  const { node } = useTab();
   const [params, update] = useUrlState();
   const filter = filterOf(params);
   const settled = { ...filter, contains: useDebounced(filter.contains) };

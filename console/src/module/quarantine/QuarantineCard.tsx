@@ -10,7 +10,7 @@ import { ConfirmDialog } from '../../ui/ConfirmDialog';
 import { formatBytes } from '../../ui/format';
 import { Time } from '../../ui/Time';
 import { Fact, Facts } from '../Fact';
-import { useModuleView } from '../view';
+import { useTab } from '../tab';
 import { QuarantineFiles } from './QuarantineFiles';
 
 interface Props {
@@ -105,7 +105,7 @@ type DialogProps = Props & { onClose: () => void };
 
 function AcknowledgeDialog({ node, entry: { id }, onChanged, onClose }: DialogProps) {
   const { t } = useTranslation('module');
-  const { module } = useModuleView();
+  const { module } = useTab();
   const request = { params: { path: { module } }, body: { id } };
   return (
     <ConfirmDialog
@@ -129,7 +129,7 @@ function AcknowledgeDialog({ node, entry: { id }, onChanged, onClose }: DialogPr
 
 function PurgeDialog({ node, entry: { id, summary }, onChanged, onClose }: DialogProps) {
   const { t } = useTranslation('module');
-  const { module } = useModuleView();
+  const { module } = useTab();
   const purge = () =>
     api(node).POST('/modules/{module}/quarantine/purge', {
       params: { path: { module } },

@@ -9,7 +9,7 @@ import { Command, commandLine } from '../../ui/Command';
 import { formatBytes } from '../../ui/format';
 import { Loaded } from '../../ui/Loaded';
 import { Time } from '../../ui/Time';
-import { useModuleView } from '../view';
+import { useTab } from '../tab';
 
 const PAGE_FILES = 50;
 
@@ -21,7 +21,7 @@ export function QuarantineFiles({
   entry: Schema<'QuarantineListEntry'>;
 }) {
   const { t } = useTranslation('module');
-  const { module } = useModuleView();
+  const { module } = useTab();
   const { id } = entry;
   const params = { path: { module }, query: { id } };
   const query = useQuery({

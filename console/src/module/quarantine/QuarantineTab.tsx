@@ -5,12 +5,12 @@ import { useLiveQuery } from '../../live/hooks';
 import { Loaded } from '../../ui/Loaded';
 import { NodeDown } from '../NodeCards';
 import type { ModuleNode } from '../nodes';
-import { useModuleView } from '../view';
+import { useTab } from '../tab';
 import { QuarantineCard } from './QuarantineCard';
 
 export function QuarantineTab() {
   const { t } = useTranslation('module');
-  const { nodes } = useModuleView();
+  const { nodes } = useTab();
   return (
     <>
       <p>{t('quarantine.about')}</p>
@@ -23,7 +23,7 @@ export function QuarantineTab() {
 
 function OfNode({ node }: { node: ModuleNode }) {
   const { t } = useTranslation('module');
-  const { module } = useModuleView();
+  const { module } = useTab();
   const params = { path: { module } };
   const title = t('quarantine.on', { node: node.name });
   const query = useLiveQuery(

@@ -68,11 +68,24 @@ function options(spec: ChartSpec, element: HTMLElement, utc: boolean): uPlot.Opt
     grid: line,
     ticks: line,
   };
+  // The legend shows the values under the pointer, or else the latest ones.
+  const legend =
+    (format: (value: number) => string): uPlot.Series.Value =>
+    (chart, _, series, index: number | null) => {
+      const value = chart.data[series]?.[index ?? chart.data[0].length - 1] ?? null;
+      return value === null ? '–' : format(value);
+    };
   return {
     width: element.clientWidth,
     height: HEIGHT,
     ms: 1,
     cursor: { y: false, drag: { x: false, y: false } },
+    legend: {
+      markers: {
+        stroke: (_, series) => `var(${COLORS[series - 1]})`,
+        dash: (_, series) => (series === 1 ? 'solid' : 'dashed'),
+      },
+    },
     scales: {
       x: { range: (_, __, last) => [(last ?? 0) - WINDOW_MS, last ?? 0] },
       y: { range: (_, __, max) => [0, Math.max(spec.minimum, 1.1 * (max ?? 0))] },
@@ -89,7 +102,7 @@ function options(spec: ChartSpec, element: HTMLElement, utc: boolean): uPlot.Opt
     series: [
       {
         label: spec.timeLabel,
-        value: (_, time: number | null) => (time === null ? '–' : clock(time)),
+        value: legend(clock),
       },
       ...spec.series.map(({ label }, index): uPlot.Series => {
         const color = token(COLORS[index] ?? '');
@@ -99,7 +112,7 @@ function options(spec: ChartSpec, element: HTMLElement, utc: boolean): uPlot.Opt
           width: 2,
           dash: index === 0 ? [] : [5, 3],
           points: { show: true, size: 4, fill: color },
-          value: (_, value: number | null) => (value === null ? '–' : spec.format(value)),
+          value: legend(spec.format),
         };
       }),
     ],

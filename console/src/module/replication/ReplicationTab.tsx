@@ -2,14 +2,12 @@ import { Alert, Progress } from '@patternfly/react-core';
 import { useQuery } from '@tanstack/react-query';
 import { useTranslation } from 'react-i18next';
 import { api, result } from '../../api/client';
-import { useInstance, useStatus } from '../../live/hooks';
+import { useInstance } from '../../live/hooks';
 import { formatBytes, formatDuration } from '../../ui/format';
 import { Loaded } from '../../ui/Loaded';
 import { Fact, Facts } from '../Fact';
-import { useLayout } from '../layout';
 import { NodeDown } from '../NodeCards';
-import { runsApplication } from '../nodes';
-import { useModuleView } from '../view';
+import { useTab } from '../tab';
 import { Charts } from './Charts';
 import { PERIOD_MS, type Sample, sampleOf, withSample } from './samples';
 import './replication.css';
@@ -18,14 +16,11 @@ const COPIES = ['new', 'good', 'same', 'old', 'mixed'] as const;
 
 export function ReplicationTab() {
   const { t } = useTranslation('module');
-  const { module, mode, node, nodes, via } = useModuleView();
-  const layout = useLayout(via).data?.modules.find((each) => each.module === module);
+  const { module, mode, node, nodes, layout } = useTab();
   const replication = layout?.replication;
-  const status = useStatus().data?.modules.find((each) => each.module === module);
-  const reported = status?.nodes.find((each) => each.node === node.name);
-  const copy = COPIES.find((each) => each === reported?.copy);
+  const copy = COPIES.find((each) => each === node.copy) ?? 'unknown';
   // Only a primary has figures. During a split brain, each node has its own.
-  const primary = [node, ...nodes].find(runsApplication);
+  const primary = [node, ...nodes].find((each) => each.runsApplication);
   if (mode === 'farm' || mode === 'light' || (layout && !replication)) {
     return <p>{t('replication.none', { module })}</p>;
   }
@@ -34,7 +29,7 @@ export function ReplicationTab() {
       <NodeDown node={node}>{t('replication.down')}</NodeDown>
       <Facts>
         <Fact term={t('replication.dataOf', { node: node.name })}>
-          {t(`replication.copy.${(!node.isDown && copy) || 'unknown'}`)}
+          {t(`replication.copy.${copy}`)}
         </Fact>
         <Fact term={t('information.directories')}>{replication?.directories}</Fact>
         <Fact term={t('replication.network')}>{replication?.lan}</Fact>
@@ -54,7 +49,7 @@ export function ReplicationTab() {
 
 function Figures({ primary }: { primary: string }) {
   const { t } = useTranslation('module');
-  const { module } = useModuleView();
+  const { module } = useTab();
   const query = useQuery({
     queryKey: ['replication samples', module, primary],
     queryFn: async ({ client, queryKey }): Promise<Sample[]> => {
@@ -82,7 +77,7 @@ function Figures({ primary }: { primary: string }) {
 
 function Condition({ primary, sample }: { primary: string; sample: Sample }) {
   const { t } = useTranslation('module');
-  const instance = useInstance(primary, useModuleView().module);
+  const instance = useInstance(primary, useTab().module);
   const isAlone = instance?.state.startsWith('ALONE');
   const isCounting =
     instance?.resources['state.remote']?.value === 'SECOND Transient' &&
@@ -93,6 +88,8 @@ function Condition({ primary, sample }: { primary: string; sample: Sample }) {
       <Alert {...look} variant="danger" title={t('replication.degraded', { node: primary })} />
     );
   }
+  // The state arrives before the next sample.
+  if (instance?.state === 'PRIM Ready') return null;
   if (sample.resyncRatio !== undefined) return <Resync primary={primary} sample={sample} />;
   if (isCounting) return <Alert {...look} variant="info" title={t('replication.counting')} />;
   if (!isAlone) return null;
@@ -107,8 +104,8 @@ function Resync({ primary, sample }: { primary: string; sample: Sample }) {
   const { t } = useTranslation(['module', 'common']);
   const { resyncRatio = 0, resyncSecondsLeft: seconds, resyncBytesLeft: bytes } = sample;
   const details = [
-    seconds !== undefined && t('common:timeLeft', { time: formatDuration(seconds) }),
-    bytes !== undefined && t('replication.bytesLeft', { bytes: formatBytes(bytes) }),
+    seconds && t('common:timeLeft', { time: formatDuration(seconds) }),
+    bytes && t('replication.bytesLeft', { bytes: formatBytes(bytes) }),
   ];
   return (
     <Progress

@@ -6,14 +6,14 @@ import { useLiveQuery } from '../../live/hooks';
 import { Time } from '../../ui/Time';
 import { FromNode } from '../FromNode';
 import { SidePanel } from '../SidePanel';
-import { useModuleView } from '../view';
+import { useTab } from '../tab';
 import { ResourceValue } from './ResourceValue';
 
 const PAGE_VALUES = 25;
 
 export function ResourceHistory({ resource, onClose }: { resource: string; onClose: () => void }) {
   const { t } = useTranslation('module');
-  const { module, node } = useModuleView();
+  const { module, node } = useTab();
   // The id before which each of the pages after the first begins.
   const [pages, setPages] = useState<number[]>([]);
   const params = {

@@ -7,7 +7,7 @@ import { FromNode } from '../FromNode';
 import { NodeDown } from '../NodeCards';
 import { PanelHint } from '../SidePanel';
 import { UrlInput } from '../UrlInput';
-import { useModuleView, useUrlState } from '../view';
+import { useTab, useUrlState } from '../tab';
 import { ResourceHistory } from './ResourceHistory';
 import { kindOf, type View, VIEWS } from './resources';
 import { ResourceValue } from './ResourceValue';
@@ -15,7 +15,7 @@ import { type Resource, useResources } from './useResources';
 
 export function ResourcesTab() {
   const { t } = useTranslation('module');
-  const { node, mode } = useModuleView();
+  const { node, mode } = useTab();
   const [params, update] = useUrlState();
   const query = useResources();
   const views = VIEWS.filter((each) => each !== 'replication' || mode === 'mirror');
@@ -75,7 +75,7 @@ interface TableProps {
 
 function ResourceTable({ resources, view, text, selected }: TableProps) {
   const { t } = useTranslation('module');
-  const { node } = useModuleView();
+  const { node } = useTab();
   const [, update] = useUrlState();
   const isStale = useLive((live) => live.staleSince !== undefined) || node.isDown;
   const matches = resources
@@ -128,7 +128,9 @@ function ResourceTable({ resources, view, text, selected }: TableProps) {
             <Td>
               <ResourceValue name={name} value={value} isStale={isStale} />
             </Td>
-            <Td className="sk-module-main sk-subtle">{time && <Time at={time} />}</Td>
+            <Td className="sk-module-main">
+              <span className="sk-subtle">{time && <Time at={time} />}</span>
+            </Td>
           </Tr>
         ))}
       </Tbody>

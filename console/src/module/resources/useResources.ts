@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { api, result } from '../../api/client';
 import type { Schema } from '../../api/types';
 import { useInstance, useLive } from '../../live/hooks';
-import { useModuleView } from '../view';
+import { useTab } from '../tab';
 
 export type Resource = Schema<'StateReportResource'>;
 
@@ -13,7 +13,7 @@ const POLL_MS = 5_000;
  * is down. Older versions send none there, so they are asked.
  */
 export function useResources() {
-  const { module, node } = useModuleView();
+  const { module, node } = useTab();
   const instance = useInstance(node.name, module);
   const isLoaded = useLive((live) => live.loaded);
   const streamed = Object.entries(instance?.resources ?? {}).map(([name, each]) => ({
@@ -31,7 +31,11 @@ export function useResources() {
   if (!instance || streamed.length === 0) return asked;
   const data: Resource[] = [
     { name: 'state.local', value: instance.state, time: instance.since },
-    ...streamed.sort((one, other) => one.name.localeCompare(other.name)),
+    ...streamed.sort(
+      (one, other) =>
+        Number(other.name === 'state.remote') - Number(one.name === 'state.remote') ||
+        one.name.localeCompare(other.name),
+    ),
   ];
   return { data, error: null, refetch: asked.refetch };
 }

@@ -9,7 +9,7 @@ import { formatDuration } from '../../ui/format';
 import { sentence } from '../../ui/text';
 import { FromNode } from '../FromNode';
 import { NodeDown } from '../NodeCards';
-import { useModuleView } from '../view';
+import { useTab } from '../tab';
 import { skewedClocks } from './timeline';
 import { TimelineTable } from './TimelineTable';
 import './timeline.css';
@@ -19,7 +19,7 @@ const MAX_LIMIT = 1000;
 
 export function TimelineTab() {
   const { t } = useTranslation('module');
-  const { module, via } = useModuleView();
+  const { module, via } = useTab();
   const [limit, setLimit] = useState(FIRST_LIMIT);
   const params = { path: { module }, query: { limit } };
   const query = useLiveQuery(
@@ -67,7 +67,7 @@ export function TimelineTab() {
 
 function Caveats({ timeline }: { timeline: Schema<'Timeline'> }) {
   const { t } = useTranslation('module');
-  const { via } = useModuleView();
+  const { via } = useTab();
   const look = { variant: 'warning', isInline: true, component: 'p' } as const;
   return (
     <>

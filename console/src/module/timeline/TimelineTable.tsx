@@ -7,7 +7,7 @@ import { formatTime } from '../../ui/format';
 import { timeZone } from '../../ui/preferences';
 import { StateLabel } from '../../ui/StateLabel';
 import { logPath } from '../paths';
-import { useModuleView } from '../view';
+import { useTab } from '../tab';
 import { byDay, type Change } from './timeline';
 import { Why } from './Why';
 
@@ -17,7 +17,7 @@ const MAX_COLUMNS = 3;
 /** The changes of all nodes side by side, newest first. */
 export function TimelineTable({ changes }: { changes: Change[] }) {
   const { t, i18n } = useTranslation('module');
-  const { nodes } = useModuleView();
+  const { nodes } = useTab();
   const utc = timeZone.useValue() === 'utc';
   const names = [
     ...new Set([...nodes.map(({ name }) => name), ...changes.map(({ node }) => node)]),
@@ -62,7 +62,7 @@ export function TimelineTable({ changes }: { changes: Change[] }) {
 
 function Row({ change, columns }: { change: Change; columns: string[] }) {
   const { t } = useTranslation('module');
-  const { module } = useModuleView();
+  const { module } = useTab();
   const [isOpen, setOpen] = useState(false);
   const { node, state } = change;
   const time = formatTime(change.time, timeZone.useValue() === 'utc', true).slice(11);

@@ -7,13 +7,13 @@ import { Loaded } from '../../ui/Loaded';
 import { Output } from '../../ui/Output';
 import { Time } from '../../ui/Time';
 import { logPath } from '../paths';
-import { useModuleView } from '../view';
+import { useTab } from '../tab';
 import type { Change } from './timeline';
 
 /** What led to a change of state, as `safekit why` explains it. */
 export function Why({ change }: { change: Change }) {
   const { t } = useTranslation('module');
-  const { module } = useModuleView();
+  const { module } = useTab();
   const { node, logId, time } = change;
   const at = new Date(time).toISOString().slice(0, 19).replace('T', ' ') + 'Z';
   const params = { path: { module }, query: logId === undefined ? { at } : { id: logId } };
@@ -55,7 +55,7 @@ interface EntriesProps {
 }
 
 function Entries({ title, node, entries }: EntriesProps) {
-  const { module } = useModuleView();
+  const { module } = useTab();
   return (
     <div>
       <strong>{title}</strong>

@@ -1,11 +1,13 @@
 import { useOutletContext, useSearchParams } from 'react-router';
+import type { Schema } from '../api/types';
 import type { ModuleNode } from './nodes';
 
 /** What the page of a module tells its tabs. */
-export interface ModuleView {
+export interface TabContext {
   module: string;
   /** mirror, farm or light; empty if no node has reported it. */
   mode: string;
+  layout?: Schema<'LayoutModule'>;
   nodes: ModuleNode[];
   /** The node that the user has selected. */
   node: ModuleNode;
@@ -13,8 +15,8 @@ export interface ModuleView {
   via: ModuleNode;
 }
 
-export function useModuleView(): ModuleView {
-  return useOutletContext<ModuleView>();
+export function useTab(): TabContext {
+  return useOutletContext<TabContext>();
 }
 
 /** The query string, and a function that changes some of it. An empty value removes a name. */
