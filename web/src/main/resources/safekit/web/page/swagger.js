@@ -12,6 +12,7 @@ async function start() {
   for (const server of spec.servers) {
     server.url = root + server.url.slice(1);
   }
+  spec.info.description = spec.info.description.replace("](/", "](" + root);
   SwaggerUIBundle({
     spec,
     dom_id: "#api",
