@@ -1,0 +1,214 @@
+import type { Page } from '@playwright/test';
+import { readFile } from 'node:fs/promises';
+import { expect, openConsole, openLab, review, test } from './support';
+
+const lab = openLab('mirror');
+const { node1, node2 } = lab;
+const NOTES = '/monitoring/modules/notes';
+const MARKUP = '<img src=x onerror=alert(1)> <b>bold</b>';
+
+function openTab(page: Page, name: string) {
+  const tabs = page.getByRole('navigation', { name: 'Pages of the module' });
+  return tabs.getByRole('link', { name }).click();
+}
+
+async function paired() {
+  await node1.becomes('PRIM Ready');
+  await node2.becomes('SECOND Ready');
+}
+
+test('the timeline explains a switchover and leads to the log', async ({ page }) => {
+  await openConsole(page, node1, `${NOTES}/timeline`);
+  await node1.safekit('swap', '-m', 'notes');
+  await node2.becomes('PRIM Ready');
+  await expect(page.locator('[data-node=node2][data-state="PRIM Ready"]')).toBeVisible();
+  await node1.becomes('SECOND Ready');
+  await page.getByRole('button', { name: 'node1 became SECOND Ready' }).first().click();
+  const causes = page.getByRole('list', { name: 'What led to SECOND Ready on node1' });
+  await expect(causes).toContainText('swap');
+  await review(page, 'module-timeline');
+
+  await page.getByRole('link', { name: 'Log of node2 at' }).first().click();
+  await expect(page.getByRole('region', { name: 'Selected line' })).toContainText('PRIM Ready');
+  await expect(page.locator('tr[aria-current]')).toBeInViewport();
+
+  await node1.safekit('swap', '-m', 'notes');
+  await paired();
+});
+
+test('the log follows, but does not move while it is read', async ({ page }) => {
+  await openConsole(page, node1, NOTES);
+  await expect(page).toHaveURL(/nodes\/node1\/logs$/);
+  const log = page.getByRole('region', { name: 'Log of node1' });
+  const rows = log.locator('tbody tr');
+  await node1.safekit('printe', MARKUP, '-m', 'notes');
+  await expect(log.getByText(MARKUP).first()).toBeVisible();
+  await expect(log.locator('img, b')).toHaveCount(0);
+
+  // Only the lines of this test, so that their number is known.
+  const word = `burst-${Date.now()}`;
+  const print = async (from: number, to: number) => {
+    for (let n = from; n <= to; n++) await node1.safekit('printe', `${word} ${n}.`, '-m', 'notes');
+  };
+  await page.getByLabel('Search the messages').fill(word);
+  await expect(log).toContainText('No line matches.');
+  await print(1, 40);
+  await expect(rows).toHaveCount(40);
+  await log.evaluate((box) => box.scrollTo(0, 200));
+  await expect(page.getByText('Held while you read')).toBeVisible();
+  const reading = log.getByText(`${word} 30.`);
+  const place = await reading.boundingBox();
+  await print(41, 57);
+  const arrived = page.getByRole('button', { name: '17 new lines' });
+  await expect(arrived).toBeVisible();
+  expect(await reading.boundingBox()).toEqual(place);
+  await review(page, 'module-log-held');
+  await arrived.click();
+  await expect(rows.first()).toContainText(`${word} 57.`);
+  await expect(rows).toHaveCount(50);
+
+  await page.getByRole('button', { name: 'Older' }).click();
+  await expect(rows).toHaveCount(7);
+  await page.reload();
+  await expect(rows.first()).toContainText(`${word} 7.`);
+  await page.getByRole('button', { name: 'Newer' }).click();
+  await expect(rows.first()).toContainText(`${word} 57.`);
+
+  const saved = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Download' }).click();
+  await page.getByRole('menuitem', { name: 'Matching lines as text' }).click();
+  const text = await readFile(await (await saved).path(), 'utf8');
+  expect(text.trim().split('\n')).toHaveLength(57);
+
+  await page.getByLabel('Until').fill('2001-01-01T12:00');
+  await expect(log).toContainText('No line matches.');
+  await page.getByLabel('Until').fill('');
+  await page.getByLabel('Search the messages').fill('start_prim');
+  await rows.filter({ hasText: 'userlog' }).first().click();
+  await expect(page.getByRole('region', { name: 'Selected line' }).locator('pre')).toContainText(
+    'start_prim',
+  );
+  await review(page, 'module-log');
+  await page.getByRole('button', { name: 'Clear the filters' }).click();
+  await expect(rows.first()).toContainText(`${word} 57.`);
+});
+
+test('resources, information, the health check and a simulation', async ({ page }) => {
+  await openConsole(page, node1, `${NOTES}/nodes/node2`);
+  await openTab(page, 'Resources');
+  await expect(page.getByRole('row', { name: 'state.local' })).toContainText('SECOND');
+  await page.getByRole('button', { name: 'state.local' }).click();
+  await expect(page.getByRole('region', { name: 'History of state.local' })).toContainText(
+    '(PRIM)',
+  );
+  await review(page, 'module-resources');
+  await node2.safekit('set', '-r', 'custom.queue', '-v', 'up', '-m', 'notes');
+  await page.getByLabel('Filter by name or value').fill('queue');
+  await page.getByRole('button', { name: 'Show 1 resource of another view' }).click();
+  await page.getByRole('button', { name: 'custom.queue' }).click();
+  await node2.safekit('set', '-r', 'custom.queue', '-v', 'down', '-m', 'notes');
+  const history = page.getByRole('region', { name: 'History of custom.queue' });
+  await expect(history.getByRole('listitem').first()).toContainText('down');
+
+  await openTab(page, 'Information');
+  await expect(page.getByText(node2.address(), { exact: true })).toBeVisible();
+  await page.getByRole('link', { name: 'node1', exact: true }).click();
+  await expect(page.getByText(node1.address(), { exact: true })).toBeVisible();
+  await review(page, 'module-information');
+
+  await openTab(page, 'What if');
+  await page.getByLabel('Resource', { exact: true }).fill('web');
+  await page.getByRole('button', { name: 'Simulate on node1' }).click();
+  await expect(
+    page.getByRole('alert').filter({ hasText: 'expected class.id=value' }),
+  ).toBeVisible();
+  await page.getByLabel('Resource', { exact: true }).fill(`ip.${lab.virtualIp()}`);
+  await page.getByRole('button', { name: 'Simulate on node1' }).click();
+  await expect(page.getByText('Action stopstart from failover rule ip_failure')).toBeVisible();
+  await review(page, 'module-whatif');
+
+  await openTab(page, 'Health check');
+  await expect(page.getByRole('heading', { name: 'No errors were found.' })).toBeVisible();
+  await node2.safekit('stop', '-m', 'notes');
+  await expect(page.getByRole('heading', { name: 'would make a failover fail' })).toBeVisible();
+  await review(page, 'module-health');
+});
+
+test('replication shows a resync with its time left, and then the writes', async ({ page }) => {
+  await node1.safekit('module', 'stop', '-m', 'notes');
+  await node1.sh(
+    `sed -i -E '/reiallowedbw/!s/<rfs/& reiallowedbw="1000"/' $SAFE/modules/notes/conf/userconfig.xml`,
+  );
+  await node1.safekit('-H', '*', '-E', 'notes');
+  await node1.safekit('start', '-m', 'notes');
+  await node1.becomes('ALONE Ready');
+
+  await openConsole(page, node1, `${NOTES}/nodes/node2/replication`);
+  await expect(page.getByText('node1 has no up-to-date secondary.')).toBeVisible();
+  // In a new directory, so that the resync has nothing to compare and takes 20 s to send it.
+  await node1.sh(`head -c 20M /dev/urandom >$(mktemp -d -p ${lab.replicated})/large`);
+  await node2.safekit('start', '-m', 'notes');
+  await expect(page.getByRole('progressbar', { name: 'Resync from node1' })).toBeVisible();
+  await expect(page.getByText(/About .* left/).first()).toBeVisible();
+  await review(page, 'module-resync');
+  await paired();
+
+  await page.getByRole('button', { name: 'Measurements as a table' }).click();
+  const table = page.getByRole('table', { name: 'Measurements as a table' });
+  const afterWrite = async () => {
+    await node1.sh(`head -c 200K /dev/urandom >${lab.replicated}/small`);
+    return table.locator('tbody tr').first().innerText();
+  };
+  await expect.poll(afterWrite).toMatch(/[kM]B\/s.*\d ms/s);
+  await review(page, 'module-replication');
+});
+
+test('a split brain leaves a quarantine to inspect, acknowledge and purge', async ({ page }) => {
+  await openConsole(page, node1, `${NOTES}/quarantine`, await lab.addUser('monica', 'Monitor'));
+  await expect(page.getByText('node2 has no quarantine.')).toBeVisible();
+  await lab.cut(node1, node2);
+  await node2.becomes('ALONE Ready');
+  await node1.becomes('ALONE Ready');
+  await node2.write(`${lab.replicated}/<i>order.txt`, 'only on node2');
+  await node1.write(`${lab.replicated}/kept.txt`, 'only on node1');
+  await lab.heal();
+  await paired();
+  const quarantine = page.getByRole('region', { name: 'On node2' }).getByRole('article');
+  await expect(quarantine).toContainText('Changes made during a split brain');
+  await expect(quarantine.getByRole('button')).toHaveCount(0);
+
+  await openConsole(page, node1, `${NOTES}/quarantine`);
+  await quarantine.getByRole('button', { name: 'Show the files' }).click();
+  await expect(quarantine).toContainText('<i>order.txt');
+  await review(page, 'module-quarantine');
+  const dialog = page.getByRole('dialog');
+  await quarantine.getByRole('button', { name: 'Acknowledge on node2' }).click();
+  await dialog.getByRole('button', { name: 'Acknowledge on node2' }).click();
+  await expect(quarantine.getByText('Acknowledged', { exact: true })).toBeVisible();
+
+  await quarantine.getByRole('button', { name: 'Purge on node2' }).click();
+  await expect(dialog.getByRole('button', { name: 'Purge on node2' })).toBeDisabled();
+  await dialog.getByLabel('Type notes to confirm').fill('notes');
+  await dialog.getByRole('button', { name: 'Purge on node2' }).click();
+  await expect(page.getByText('node2 has no quarantine.')).toBeVisible();
+  expect(await node2.safekit('quarantine', 'list', '-m', 'notes')).not.toContain('files');
+});
+
+test('a light module has only its node, and no tabs about data', async ({ page }) => {
+  await node1.safekit('module', 'install', 'farm.safe', '-m', 'solo', '-r');
+  await node1.write(
+    `${lab.safe}/modules/solo/conf/userconfig.xml`,
+    '<safe><service mode="light"/></safe>',
+  );
+  await node1.safekit('config', '-m', 'solo');
+  await openConsole(page, node1, '/monitoring/modules/solo');
+  await expect(page.getByRole('heading', { name: 'Light module solo' })).toBeVisible();
+  await expect(page).toHaveURL(/solo\/nodes\/node1\/logs$/);
+  await expect(page.getByRole('link', { name: /^(Quarantine|Replication|node2)$/ })).toHaveCount(0);
+  await openTab(page, 'Timeline');
+  await expect(page.getByText('The module has not changed its state yet.')).toBeVisible();
+  await page.goto(node1.url('/monitoring/modules/solo/nodes/node2'));
+  await expect(page.getByText('node2 does not report the module solo.')).toBeVisible();
+  await page.goto(node1.url('/monitoring/modules/typo'));
+  await expect(page.getByText('No node reports a configured module named typo.')).toBeVisible();
+});
