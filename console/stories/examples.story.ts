@@ -258,3 +258,29 @@ test('15.2.2.3 UDP rules', async ({ page }) => {
   }
   await stop('farm');
 });
+
+test('15.2.2.4 groups with powers', async ({ page }) => {
+  const groups = Object.entries({ http_service: 80, https_service: 443, httpproxy_service: 8080 });
+  const xmlOfGroups = groups.map(([name, port], strong) => {
+    const hosts = lab.nodes.map(
+      (node, i) => `<host name="${node.name}" power="${i === strong ? 3 : 1}"/>`,
+    );
+    return `<group name="${name}">
+      <cluster>${hosts.join('')}</cluster>
+      <rule port="${port}" proto="tcp" filter="on_addr"/>
+    </group>`;
+  });
+  const { wizard, form } = await configure(page, 'farm');
+  await wizard.editXml((xml) => xml.replace(/<group .*<\/group>/s, xmlOfGroups.join('\n')));
+  await wizard.showForm();
+  await expect(form.rows(RULES).last()).toContainText('httpproxy_service');
+  await wizard.apply();
+  await start('farm');
+  for (const [index, [name, port]] of groups.entries()) {
+    const share = (node: LabNode) => node.safekit('get', '-r', `farm.${name}_0`, '-m', 'farm');
+    const shares = lab.nodes.map((_, i) => (i === index ? '60%' : '20%'));
+    await eventually(() => Promise.all(lab.nodes.map(share))).toEqual(shares);
+    await eventually(() => answering(lab, farmIp, port)).toMatch(ONE);
+  }
+  await stop('farm');
+});
