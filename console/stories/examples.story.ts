@@ -1,4 +1,4 @@
-/** Examples from chapter 15 of the SafeKit user's guide, configured through the console alone. */
+/** The examples 15.1 to 15.5 of the SafeKit user's guide, configured through the console alone. */
 import type { Page } from '@playwright/test';
 import { expect, type LabNode, openConsole, openLab, test, TRANSITION } from './support';
 import { invite, lanForm, nodeField } from './support/cluster';
@@ -9,12 +9,14 @@ import { editorText, ModuleWizard } from './support/wizard';
 
 const lab = openLab('fresh', 3);
 const { node1, node2, node3 } = lab;
-const [mirrorIp, farmIp] = [lab.virtualIp(0), lab.virtualIp(1)];
+const [mirrorIp, farmIp, apacheIp] = [lab.virtualIp(0), lab.virtualIp(1), lab.virtualIp(2)];
 
 const PAIR = [node1, node2];
 const RULES = 'Load balancing rules';
 const ALL = 'node1 node2 node3';
 const ONE = /^node\d$/;
+const TRAFFIC = '"$SAFE/safekit" -r saferpc_send vipd SETGROUPS';
+const [OPEN, CLOSE] = [`${TRAFFIC} all all all`, `${TRAFFIC} none none none`];
 
 function eventually<T>(probe: () => Promise<T>) {
   return expect.poll(probe, { timeout: TRANSITION });
@@ -283,4 +285,55 @@ test('15.2.2.4 groups with powers', async ({ page }) => {
     await eventually(() => answering(lab, farmIp, port)).toMatch(ONE);
   }
   await stop('farm');
+});
+
+test('15.2.2.5 and 15.2.3 scripts control the traffic', async ({ page }) => {
+  const { wizard, form } = await configure(page, 'farm');
+  await wizard.editXml((xml) =>
+    xml
+      .replace('<vip>', '<vip scriptcontrol="on">')
+      .replace(/<loadbalancing_list>.*<\/loadbalancing_list>/s, ''),
+  );
+  await wizard.showForm();
+  await form.add(RULES, rule(9010, 'Source port'));
+  await form.add(RULES, rule(23, 'Source port'));
+  await editScript(wizard, 'start_both', (script) => `${beginWith(CLOSE)(script)}${OPEN}\n`);
+  await editScript(wizard, 'stop_both', beginWith(CLOSE));
+  await wizard.setScript('update', `#!/bin/sh\n[ "$1 $2" = "UP UP" ] && ${OPEN}\nexit 0\n`);
+  await wizard.apply();
+  await start('farm');
+  await eventually(() => answering(lab, farmIp, 23)).toBe(ALL);
+
+  await node1.sh(`SAFEMODULE=farm ${CLOSE}`);
+  await eventually(() => answering(lab, farmIp, 23)).toBe('node2 node3');
+  // A change while the module runs calls the update script, which opens the traffic again.
+  await configure(page, 'farm');
+  await form.fill('Module startup at boot', { 'Startup delay': '5' });
+  await wizard.apply();
+  await eventually(() => answering(lab, farmIp, 23)).toBe(ALL);
+  await stop('farm');
+});
+
+test('15.5 a TCP checker', async ({ page }) => {
+  const { wizard, form } = await configure(page, 'apache', 'farm');
+  // Without the template's service monitoring, only the checker can notice the failure.
+  await wizard.editXml((xml) => xml.replace(/<errd.*<\/errd>/s, ''));
+  await wizard.showForm();
+  await form.fill('Virtual IP addresses', { 'Virtual IP address': apacheIp });
+  await form.setRows(RULES, [rule(80, 'Source address')]);
+  await form.add('TCP checkers', {
+    'Resource name': 'Apache_80',
+    Address: 'localhost',
+    Port: '80',
+    Action: 'Restart the application',
+  });
+  await wizard.apply();
+  await start('apache');
+  const resource = () => node1.safekit('get', '-r', 'tcp.Apache_80', '-m', 'apache');
+  await eventually(resource).toBe('up');
+  await isRestarted(node1, 'cat /run/service1.pid');
+  expect(await node1.safekit('log', '-m', 'apache')).toContain('t_Apache_80');
+  await eventually(() => answering(lab, apacheIp, 80)).toMatch(ONE);
+  await node1.becomes('UP Ready', 'apache');
+  await stop('apache');
 });
