@@ -253,7 +253,7 @@ test('a module is deconfigured, uninstalled, and installed from its backup', asy
   expect(await node1.sh(`cat ${lab.safe}/modules/again/conf/userconfig.xml`)).toContain('first');
 });
 
-test('the pages work while a node is down, and it can be removed', async ({ page }) => {
+test('the pages work while a node is down, and nodes leave the cluster', async ({ page }) => {
   await openConsole(page, node1, '/configuration/cluster');
   await node3.powerOff();
   await expect(page.getByRole('region', { name: 'node3' })).toContainText('Unreachable');
@@ -277,4 +277,15 @@ test('the pages work while a node is down, and it can be removed', async ({ page
   await page.getByRole('checkbox', { name: 'Remove node3 anyway' }).check();
   await button(page, 'Save and apply').click();
   await expect(page.getByText('node3 was removed, but does not know it.')).toBeVisible();
+
+  await button(page, 'Exit').click();
+  await button(page, 'Unconfigure').click();
+  await page.getByRole('checkbox', { name: 'node1' }).check();
+  await page.getByRole('checkbox', { name: 'second' }).check();
+  await button(page, 'Unconfigure node1 and second').click();
+  await expect(page.getByText(/(Succeeded|Started) on second/)).toBeVisible();
+  await expect(page.getByText('Succeeded on node1')).toBeVisible();
+  await button(page, 'Dismiss the result').click();
+  await expect(page).toHaveURL(node1.url(WIZARD));
+  expect((await node2.trySafekit('cluster', 'file', 'read')).exit).not.toBe(0);
 });

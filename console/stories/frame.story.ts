@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, logIn, openConsole, openLab, review, test } from './support';
+import { define, withProxy } from './support/webService';
 
 const lab = openLab('mirror');
 const { node1, node2 } = lab;
@@ -117,6 +118,55 @@ test('an Admin manages users and API keys', async ({ page }) => {
   await button(page, 'Remove alice@example.com').click();
   await expect(page.getByText('The user alice@example.com was removed')).toBeVisible();
   expect(await node2.safekit('user', 'list')).not.toContain('alice');
+});
+
+test('all pages work below the path of nginx', async ({ page, context }) => {
+  await define(node1, 'ApiKeyManagement');
+  await withProxy(node2, node1, async () => {
+    const base = `${node2.origin}/safekit/`;
+    const strays: string[] = [];
+    page.on('request', (request) => {
+      if (request.url().startsWith('http') && !request.url().startsWith(base))
+        strays.push(request.url());
+    });
+    await page.goto(base);
+    await page.getByLabel('User name').fill(lab.admin.name);
+    await page.getByLabel('Password').fill(lab.admin.password);
+    await button(page, 'Log in').click();
+    await expect(page).toHaveURL(`${base}console/en/monitoring`);
+    await expect(page.locator('[data-node=node1][data-state="PRIM Ready"]')).toBeVisible();
+    await link(page, 'Manual').click();
+    await link(page, 'Glossary').click();
+    await expect(page).toHaveURL(`${base}console/en/manual/glossary`);
+    await page.reload();
+    await expect(heading(page)).toHaveText('Glossary');
+    const devtools = await context.newCDPSession(page);
+    expect((await devtools.send('Page.getAppManifest')).manifest.startUrl).toBe(`${base}console/`);
+
+    await page.goto(`${base}swagger-ui`);
+    await expect(link(page, '/login')).toHaveAttribute('href', `${base}login`);
+    const operation = page.locator('#operations-monitoring-getStatus');
+    await operation.getByRole('button').first().click();
+    await button(page, 'Try it out').click();
+    await button(page, 'Execute').click();
+    await expect(operation.locator('.live-responses-table')).toContainText('"node": "node1"');
+
+    await context.clearCookies();
+    await page.goto(`${base}keymgmt/keymgmt.html`);
+    await page.getByLabel('User name').fill(lab.admin.name);
+    await page.getByLabel('Password').fill(lab.admin.password);
+    await button(page, 'Log in').click();
+    await page.getByLabel('Name').fill('backup');
+    await button(page, 'Create key').click();
+    await expect(page.getByRole('status')).toContainText('Copy this token now');
+    const token = (await page.getByRole('status').innerText()).split(' ').at(-1) ?? '';
+    expect(await statusWithToken(token)).toBe('200');
+    await review(page, 'keymgmt');
+    page.once('dialog', (question) => question.accept());
+    await button(page, 'Delete').click();
+    await expect(page.getByRole('status')).toContainText('The key backup was deleted.');
+    expect(strays).toEqual([]);
+  });
 });
 
 test('the console reports a lost node, and an upgrade after its return', async ({

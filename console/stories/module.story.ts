@@ -212,3 +212,32 @@ test('a light module has only its node, and no tabs about data', async ({ page }
   await page.goto(node1.url('/monitoring/modules/typo'));
   await expect(page.getByText('No node reports a configured module named typo.')).toBeVisible();
 });
+
+test('each tab says what it can while a node is down', async ({ page }) => {
+  await node2.powerOff();
+  await node1.becomes('ALONE Ready');
+  await openConsole(page, node1, `${NOTES}/nodes/node2`);
+  await expect(page.locator('[data-node=node2][data-state=unreachable]')).toBeVisible();
+  const expected = {
+    Log: 'Its log is stored on the node',
+    Replication: 'node1 has no up-to-date secondary.',
+    Information: node2.address(),
+    Timeline: 'The changes of node2 are missing.',
+    'Health check': 'would make a failover fail.',
+    Quarantine: 'Its quarantines can be listed when it is back.',
+    'What if': 'Select another node above.',
+    Resources: 'the last known ones',
+  };
+  for (const [tab, text] of Object.entries(expected)) {
+    await openTab(page, tab);
+    await expect(page.locator('.sk-module')).toContainText(text);
+  }
+  await expect(page.getByRole('row', { name: 'state.local' })).toContainText('SECOND');
+  await review(page, 'module-down');
+
+  await openTab(page, 'Log');
+  await node2.powerOn();
+  await expect(
+    page.getByRole('region', { name: 'Log of node2' }).getByRole('row').last(),
+  ).toBeAttached();
+});
