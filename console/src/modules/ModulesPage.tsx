@@ -26,7 +26,11 @@ export function ModulesPage() {
   const status = useStatus();
   return (
     <>
-      <PageHeader title={t('title')} description={t('description')} help="console#configuring-a-module" />
+      <PageHeader
+        title={t('title')}
+        description={t('description')}
+        help="console#configuring-a-module"
+      />
       <PageSection>
         <Loaded query={status}>{(data) => <Modules status={data} />}</Loaded>
       </PageSection>
