@@ -4,8 +4,10 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
+import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +18,6 @@ import java.util.concurrent.locks.LockSupport;
 import safekit.lab.console.Forwarder;
 import safekit.lab.host.Await;
 import safekit.lab.host.Outcome;
-import safekit.lab.notes.Http;
 import safekit.lab.notes.NotesClient;
 import safekit.lab.product.Node;
 import safekit.lab.product.Pair;
@@ -28,7 +29,7 @@ final class ConsoleStory implements AutoCloseable {
     private static final Path PASSWORD_FILE = Path.of("/run/password");
     private static final String CONSOLE = "/console/";
     private static final Duration STARTED = Duration.ofSeconds(90);
-    private static final Duration RESPONSE = Duration.ofSeconds(10);
+    private static final int RESPONSE_MILLIS = 10_000;
     private static final Duration WRITE_PAUSE = Duration.ofMillis(100);
 
     private final Narrator narrator;
@@ -66,8 +67,10 @@ final class ConsoleStory implements AutoCloseable {
         var random = new byte[PASSWORD_BYTES];
         new SecureRandom().nextBytes(random);
         String password = HexFormat.of().formatHex(random);
-        narrator.fact("$ safekit webservercfg --http     (the default is HTTPS)");
+        narrator.fact("$ safekit webservercfg          (asks for the password of the user admin)");
         configure(pair.node1(), password);
+        narrator.fact("$ safekit webservercfg --http   (no certificate warning in this demo)");
+        pair.node1().safekit("webservercfg", "--http").orThrow();
         pair.nodes().forEach(this::awaitConsole);
         narrator.fact(
                 """
@@ -91,17 +94,26 @@ final class ConsoleStory implements AutoCloseable {
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
-        node.sh(node.safe() + "/safekit webservercfg --http <" + PASSWORD_FILE).orThrow();
+        node.sh(node.safe() + "/safekit webservercfg <" + PASSWORD_FILE).orThrow();
     }
 
     private void awaitConsole(Node node) {
         Await.until(node.name() + " serves the console", STARTED, () -> serves(node), narrator);
     }
 
+    /** Requests the visitor's URL, because the service refuses host names that it does not know. */
     private boolean serves(Node node) {
         try {
-            var local = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port(node));
-            return Http.ask(local, CONSOLE, RESPONSE).isGood();
+            var request =
+                    (HttpURLConnection)
+                            URI.create(url(node)).toURL().openConnection(Proxy.NO_PROXY);
+            request.setReadTimeout(RESPONSE_MILLIS);
+            request.setInstanceFollowRedirects(false);
+            try {
+                return request.getResponseCode() == HttpURLConnection.HTTP_OK;
+            } finally {
+                request.disconnect();
+            }
         } catch (IOException notYet) {
             return false;
         }
