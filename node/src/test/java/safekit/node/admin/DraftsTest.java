@@ -109,15 +109,10 @@ class DraftsTest {
         assertThat(ask(Validation.class, "module validate", MODULE).findings())
                 .extracting(ConfigFinding::severity, ConfigFinding::what)
                 .contains(tuple(Severity.ERROR, "%PATH% is not defined"));
-        for (String operation : List.of("confcheck", "config")) {
-            assertThat(alice.ask(operation, MODULE).out())
-                    .contains("INVALID_CONFIGURATION", "%PATH%");
-        }
-        assertThat(alice.ask("-E", MODULE, "nodes=node1").out())
-                .contains("INVALID_CONFIGURATION", "%PATH%");
         TestNode.ok(node.runAs(Map.of("PATH", "typed"), "config", MODULE));
         assertThat(module.safeconf()).content().contains("typed");
-        assertThat(alice.code("confcheck", MODULE)).isEqualTo("INVALID_CONFIGURATION");
+        assertThat(ask(Validation.class, "module validate", MODULE).valid()).isFalse();
+        assertThat(alice.code("confcheck", MODULE)).isEqualTo("OK");
 
         // Once it has been applied as literal text, a web request changes nothing about it.
         TestNode.ok(node.run("config", MODULE));

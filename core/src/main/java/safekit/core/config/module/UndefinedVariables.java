@@ -1,14 +1,13 @@
 package safekit.core.config.module;
 
 import java.util.List;
-import java.util.Map;
 import safekit.core.config.Finding;
 import safekit.core.config.Severity;
 
 /**
  * The findings about a {@code %NAME%} that nothing defines. On the command line that is a warning.
- * A web request has no environment, so there it is an error: the value may have come from the
- * environment of whoever applied the file last.
+ * A web request has no environment, so its validation reports an error: the value may have come
+ * from the environment of whoever applied the file last.
  *
  * @param applied the expanded text of the active configuration; empty without one. A name that it
  *     still contains, as in {@code date +%Y%m%d}, has had no value and remains a warning
@@ -23,14 +22,6 @@ public record UndefinedVariables(String applied) {
     /** The same findings, with errors in place of the warnings about undefined names. */
     public List<Finding> asErrors(List<Finding> findings) {
         return findings.stream().map(each -> isRefused(each) ? asError(each) : each).toList();
-    }
-
-    /** An error for each name in this userconfig.xml that only an environment could define. */
-    public List<Finding> in(String file, String text) {
-        return ModuleReader.read(file, text, Map.of()).findings().stream()
-                .filter(this::isRefused)
-                .map(UndefinedVariables::asError)
-                .toList();
     }
 
     private boolean isRefused(Finding finding) {

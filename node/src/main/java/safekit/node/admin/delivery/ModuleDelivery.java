@@ -23,7 +23,6 @@ import safekit.api.config.ExportedModule;
 import safekit.core.delivery.Distribution;
 import safekit.core.delivery.Distribution.Step;
 import safekit.core.delivery.Held;
-import safekit.node.admin.install.Configuration;
 import safekit.node.admin.install.Delivery;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.link.NodeSession;
@@ -76,9 +75,6 @@ public final class ModuleDelivery {
             throws IOException, CommandFailed {
         var sessions = new NodeSession.Opener(home, cluster.required(), here, call.caller().user());
         var modules = new Modules(home);
-        if (call.caller().isWebUser()) {
-            Configuration.refuseVariables(modules.required(module));
-        }
         Delivery.Content content =
                 Delivery.Content.of(home, modules, modules.required(module), call.environment());
         try (var run = new Run(nodes, module, content, sessions, call)) {

@@ -159,20 +159,6 @@ public final class Configuration {
         return new UndefinedVariables(UsedVariables.text(module.safeconf()));
     }
 
-    /** Fails if the edited userconfig.xml has a {@code %NAME%} that needs an environment. */
-    public static void refuseVariables(ModuleHome module) throws IOException, CommandFailed {
-        List<Finding> errors =
-                undefinedVariables(module)
-                        .in("userconfig.xml", UsedVariables.text(module.userconfig()));
-        if (!errors.isEmpty()) {
-            throw new CommandFailed(
-                            Problem.Code.INVALID_CONFIGURATION,
-                            "the configuration of %s uses a variable that is not defined"
-                                    .formatted(module.name()))
-                    .because(String.join("\n", errors.stream().map(Finding::text).toList()));
-        }
-    }
-
     /** When the module was last configured, in seconds since 1970. */
     public static long configuredAt(ModuleHome module) throws IOException {
         return Files.getLastModifiedTime(module.safeconf()).toMillis() / 1000;

@@ -13,7 +13,6 @@ import safekit.node.admin.install.Configuration;
 import safekit.node.admin.install.History;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.operation.Call;
-import safekit.node.admin.operation.Handler;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.home.Home;
 
@@ -25,14 +24,6 @@ public record ConfigHandlers(
         var modules = new Modules(home);
         var configuration = new Configuration(home, modules);
         var history = new History(home);
-        Handler.Action withoutEnvironment =
-                call -> {
-                    if (call.caller().isWebUser()) {
-                        Configuration.refuseVariables(modules.required(call.module()));
-                    }
-                };
-        handlers.guard(ModuleOperations.CONFIG, withoutEnvironment);
-        handlers.guard(ModuleOperations.CONFCHECK, withoutEnvironment);
         handlers.addAction(ModuleOperations.CONFIG, this::configure);
         handlers.addAction(ModuleOperations.DECONFIG, this::deconfigure);
         handlers.addAction(ModuleOperations.CONFRESTORE, this::restore);
