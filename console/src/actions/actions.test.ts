@@ -21,6 +21,8 @@ describe('a dialog', () => {
     const stop = (view: typeof pair) => effectsOf(on('node1', 'stop'), view);
     const off = { state: 'SECOND Ready', resources: { 'usersetting.failover': 'off' } };
     expect(stop(pair)).toEqual({ service: 'stopPrimary', data: 'oneCopy' });
+    expect(stop({ ...pair, level: 'attention' }).risk).toBe('outage');
+    expect(stop(mirror('SECOND Ready', { state: 'PRIM Ready', link: 'lost' })).risk).toBe('outage');
     expect(stop(mirror('PRIM Ready', off)).risk).toBe('outage');
     expect(stop(mirror('ALONE Ready', 'SECOND Transient')).risk).toBe('outage');
     expect(stop(mirror('PRIM Ready', { state: 'SECOND Ready', link: 'cut off' })).risk).toBe(
@@ -62,6 +64,12 @@ describe('a remedy', () => {
     expect(offersFor(step('', 'prim'), 'node1', pair)).toMatchObject([
       { action: on('node1', 'prim') },
       { action: on('node2', 'prim') },
+    ]);
+  });
+
+  test('that is a switchover names the secondary', () => {
+    expect(offersFor(step('node1', 'swap'), 'node1', pair)).toMatchObject([
+      { action: on('node2', 'swap') },
     ]);
   });
 

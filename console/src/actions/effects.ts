@@ -36,7 +36,9 @@ export function effectsOf({ kind, node }: Action, view?: ModuleView): Effects {
       return withData({ service: 'join', data: 'replaced', risk: 'loss' });
     case 'startAll':
     case 'firstStart':
-      return { service: view?.mode === 'mirror' ? 'startMirror' : 'startAll', data: 'none' };
+      return view?.mode === 'mirror'
+        ? withData({ service: 'startMirror', data: 'secondaryResync' })
+        : { service: 'startAll', data: 'none' };
     case 'stopAll':
       return { service: 'stopAll', data: 'none', risk: 'outage' };
     case 'acknowledge':
@@ -72,7 +74,11 @@ function stopEffects(
   others: NodeView[],
 ): Effects {
   const isMirror = view?.mode === 'mirror';
-  if (isIn(target, 'SECOND')) return { service: 'stopSecondary', data: 'oneCopy' };
+  if (isIn(target, 'SECOND')) {
+    return others.some(isActive)
+      ? { service: 'stopSecondary', data: 'oneCopy' }
+      : { service: 'stopSurvivor', data: 'none', risk: 'outage' };
+  }
   if (!isActive(target)) return { service: 'stopIdle', data: 'none' };
   if (others.some(isActive)) {
     if (isMirror) return { service: 'stopOne', data: 'diverged', risk: 'outage' };
@@ -83,7 +89,11 @@ function stopEffects(
     return { service: 'stopLast', data: 'none', risk: 'outage' };
   }
   if (!hasFailover(secondary)) return { service: 'stopNoFailover', data: 'none', risk: 'outage' };
-  return view?.report?.safe === false
-    ? { service: 'stopPrimaryUnsafe', data: 'unsafe', risk: 'outage' }
-    : { service: 'stopPrimary', data: 'oneCopy' };
+  if (view?.report?.safe === false) {
+    return { service: 'stopPrimaryUnsafe', data: 'unsafe', risk: 'outage' };
+  }
+  // A problem can be a failed health check, which the report of the data does not reflect.
+  return view?.level === 'well'
+    ? { service: 'stopPrimary', data: 'oneCopy' }
+    : { service: 'stopPrimaryUnsafe', data: 'oneCopy', risk: 'outage' };
 }

@@ -1,5 +1,5 @@
 import type { Schema } from '../api/types';
-import { type ModuleView, needsFirstStart } from '../live/moduleView';
+import { isIn, type ModuleView, needsFirstStart } from '../live/moduleView';
 import type texts from '../locales/en/actions.json';
 import { type Action, type Kind, kindOfCommand } from './action';
 
@@ -71,6 +71,11 @@ function actionsFor(step: Schema<'Remedy'>, self: string, view?: ModuleView): Of
   if (ON_ALL_NODES.includes(kind)) return [on('')];
   if (!step.node && view && ON_CHOSEN_NODE.includes(kind)) {
     return view.nodes.map((each) => on(each.node));
+  }
+  if (kind === 'swap') {
+    // The command runs on either node, but the button names the new primary.
+    const secondary = view?.nodes.find((each) => isIn(each, 'SECOND'));
+    return secondary && [on(secondary.node)];
   }
   return [on(node)];
 }

@@ -32,6 +32,7 @@ test('a disagreement is the headline, but a last known state is none', () => {
 test('a role does not prove that the application runs', () => {
   const { view } = mirror('PRIM Ready', 'SECOND Ready');
   expect(summaryOf(view).key).toBe('protected');
+  expect(summaryOf({ ...view, level: 'attention' }).key).toBe('withProblem');
   expect(summaryOf({ ...view, report: { serving: [], safe: true } }).key).toBe('failing');
   expect(summaryOf({ ...view, report: { serving: ['node1'], safe: false } }).key).toBe('unsafe');
 });

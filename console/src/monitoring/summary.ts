@@ -62,7 +62,9 @@ function ofMirror(view: ModuleView, active: NodeView[], others: NodeView[]): Cho
   const hasLostNetwork = view.layout?.heartbeats.some(({ resource }) =>
     view.nodes.some((each) => each.resources[resource] === 'down'),
   );
-  return hasLostNetwork ? ['heartbeatDown', 'warning'] : ['protected', 'success'];
+  if (hasLostNetwork) return ['heartbeatDown', 'warning'];
+  // A problem can be a failed health check, which the report of the data does not reflect.
+  return view.level === 'well' ? ['protected', 'success'] : ['withProblem', 'warning'];
 }
 
 function ofFarm(view: ModuleView, active: NodeView[], others: NodeView[]): Choice {

@@ -40,7 +40,7 @@ export function FirstStartDialog({ module, onClose }: { module: string; onClose:
       command={primary && { text: commands(module, primary.node, secondary, discard) }}
       isDisabled={!primary || !isFirstStart}
       isDangerous={isSuspect}
-      typeToConfirm={discard ? module : undefined}
+      typeToConfirm={discard || (other && !other.data) ? module : undefined}
       run={async () => primary && start(module, primary.node, secondary, discard)}
       onClose={onClose}
     >
