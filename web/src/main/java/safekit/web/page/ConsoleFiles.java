@@ -34,7 +34,7 @@ public final class ConsoleFiles {
 
     /** CodeMirror needs the nonce for its styles, and PatternFly's CSS has inline images. */
     private static final String POLICY =
-            "default-src 'none'; script-src 'self'; style-src 'self' 'nonce-%s'; img-src 'self' data:; font-src 'self'; connect-src 'self'; manifest-src 'self'; worker-src 'self'; form-action 'self'; base-uri 'self'; frame-ancestors 'none'";
+            "default-src 'none'; script-src 'self'; style-src 'self' 'nonce-{{nonce}}'; img-src 'self' data:; font-src 'self'; connect-src 'self'; manifest-src 'self'; worker-src 'self'; form-action 'self'; base-uri 'self'; frame-ancestors 'none'";
 
     private static final Map<String, String> TYPES =
             Map.ofEntries(
@@ -109,7 +109,7 @@ public final class ConsoleFiles {
         String page =
                 template.replace("{{base}}", exchange.link("/console/"))
                         .replace("{{nonce}}", nonce);
-        exchange.setHeader("Content-Security-Policy", POLICY.formatted(nonce));
+        exchange.setHeader("Content-Security-Policy", POLICY.replace("{{nonce}}", nonce));
         exchange.setHeader("Cache-Control", "no-cache");
         exchange.send(200, Html.TYPE + "; charset=utf-8", page.getBytes(StandardCharsets.UTF_8));
     }
