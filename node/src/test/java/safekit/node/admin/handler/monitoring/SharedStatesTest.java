@@ -35,7 +35,7 @@ class SharedStatesTest {
             requests.add(request);
             Thread thread = Thread.ofPlatform().daemon().start(request);
             while (thread.getState() != Thread.State.WAITING) {
-                Thread.yield();
+                Thread.onSpinWait();
             }
         }
         answers.release(5);
