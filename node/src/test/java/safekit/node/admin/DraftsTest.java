@@ -256,7 +256,7 @@ class DraftsTest {
     @Test
     void a_script_from_a_browser_runs_before_the_module_was_ever_configured() throws Exception {
         assertThat(alice.code("module install", MODULE, "template=mirror")).isEqualTo("OK");
-        String typed = content("\uFEFF#!/bin/sh\r\nexit 7\r\n");
+        String typed = content("#!/bin/sh\nexit 7\n");
         assertThat(alice.code("module file write", MODULE, "name=bin/update", "expect=none", typed))
                 .isEqualTo("OK");
         Path script = module.current().resolve("bin/update");

@@ -61,20 +61,6 @@ public record EditableFiles(ModuleHome module) {
         return HexFormat.of().formatHex(ConfigSignature.sha256().digest(content));
     }
 
-    /**
-     * Removes a byte order mark and Windows line ends from a script in bin, which could not run
-     * with them. Files without a {@code #!} line, or with binary data, are returned as they are.
-     */
-    public static byte[] withUnixLineEnds(String name, byte[] content) {
-        String text =
-                new String(content, StandardCharsets.ISO_8859_1)
-                        .replaceFirst("^\\xef\\xbb\\xbf", "");
-        if (!name.startsWith("bin/") || !text.startsWith("#!") || text.indexOf(0) >= 0) {
-            return content;
-        }
-        return text.replace("\r\n", "\n").getBytes(StandardCharsets.ISO_8859_1);
-    }
-
     /** Creates or replaces a file atomically, if it still has the expected signature. */
     public FileInfo write(String name, byte[] content, String expected)
             throws IOException, CommandFailed {

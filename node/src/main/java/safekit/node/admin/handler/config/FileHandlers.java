@@ -61,9 +61,6 @@ public record FileHandlers(Home home, Installer installer, DeliveryReceiver deli
         }
         byte[] content =
                 call.has(SOURCE) ? EditableFiles.readLimited(call.path(SOURCE)) : call.get(CONTENT);
-        if (call.caller().isWebUser()) {
-            content = EditableFiles.withUnixLineEnds(call.get(NAME), content);
-        }
         deliveries.beforeLocalChange(call.module());
         return installer.writeFile(
                 call.module(), call.get(NAME), content, call.get(EXPECTED), call);
