@@ -16,6 +16,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -80,6 +81,23 @@ class EventBusTest {
         assertThat(bus.buffer().isInTransition(Duration.ZERO)).isTrue();
         bus.buffer().publish(Event.of(Event.Type.REMOVED, now, EventBuffer.LOCAL, "db"));
         assertThat(bus.buffer().isInTransition(Duration.ZERO)).isFalse();
+    }
+
+    @Test
+    void subscribers_that_take_turns_get_all_events_in_order() throws InterruptedException {
+        var queues = Stream.generate(LinkedBlockingQueue<Event>::new).limit(20).toList();
+        for (var queue : queues) {
+            follow(queue::add);
+            await(queue, Event.Type.SYNCED);
+        }
+        for (int job = 0; job < 600; job++) {
+            publishJob(job, State.SUCCEEDED);
+        }
+        for (var queue : queues) {
+            for (int job = 0; job < 600; job++) {
+                assertThat(take(queue).job()).isEqualTo(job);
+            }
+        }
     }
 
     @Test
