@@ -7,7 +7,6 @@ import static safekit.api.catalog.ModuleFileOperations.MAX_CONTENT;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
