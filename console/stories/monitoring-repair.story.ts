@@ -96,7 +96,7 @@ test('a node that waits for its lost peer is started as primary', async ({ page 
   await node1.safekit('start', '-m', 'notes');
   await shows(page, node1, 'WAIT NotReady');
   const problems = page.getByRole('region', { name: 'Problems' });
-  await expect(problems).toContainText('node1 waits for node2', { timeout: TRANSITION });
+  await expect(problems).toContainText('node1 is waiting for node2', { timeout: TRANSITION });
   await review(page, 'waiting');
 
   await problems.getByRole('button', { name: 'Start node1 as primary' }).click();

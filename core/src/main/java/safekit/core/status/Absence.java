@@ -12,19 +12,19 @@ final class Absence {
     private static final Map<String, String> RULES =
             Map.of(
                     "failover_off",
-                    "failover is off (safekit failover off), so it takes over only by an order",
+                    "failover is off (safekit failover off), so it becomes primary only on command",
                     "splitbrain_failure",
-                    "its witness does not answer, so it may be the one that is cut off",
+                    "its witness does not answer, so this node may be the isolated one",
                     "degraded_server",
-                    "the other node serves without replication",
+                    "the other node is primary without replication",
                     "rfs_nosync_wait",
-                    "it gave its role away by swap nosync and waits for the command second",
+                    "after swap nosync, it resyncs only when you run safekit second",
                     "rfs_syncat_wait",
-                    "it waits for the time at which it is synchronized",
+                    "its resync is scheduled for a later time (syncat)",
                     "rfs_notuptodate_server",
                     "the other node may have newer data",
                     DiskProblems.RULE,
-                    "its disk hangs",
+                    "its disk is not responding",
                     StaleState.KILLED,
                     "its process was killed and has not exited yet");
 
@@ -45,17 +45,20 @@ final class Absence {
             return stopped(seen, node, condition, level);
         }
         if (explainsItself(condition)) {
-            return seen.matter(level, "%s waits".formatted(node), waitsFor(condition));
+            return seen.matter(level, "%s is waiting".formatted(node), waitsFor(condition));
         }
         if (condition.state().substate() == Substate.Transient) {
             return seen.matter(
                     level,
-                    "%s is on its way: %s".formatted(node, condition.shown()),
-                    "Its scripts run, or it asks the other node.",
+                    "%s is changing its state: %s".formatted(node, condition.shown()),
+                    "It is running its scripts or contacting the other node.",
                     seen.step(node, "waitstart"));
         }
         return seen.matter(
-                level, "%s waits".formatted(node), waitsFor(condition), seen.step(node, "why"));
+                level,
+                "%s is waiting".formatted(node),
+                waitsFor(condition),
+                seen.step(node, "why"));
     }
 
     private static Matter stopped(
@@ -64,24 +67,24 @@ final class Absence {
             case NEVER_RAN ->
                     seen.matter(
                             level,
-                            "%s never ran it".formatted(node),
-                            "It is configured there and was not started yet.",
+                            "it has never been started on %s".formatted(node),
+                            "The module is configured there and ready to start.",
                             seen.step(node, "start"));
             case ORDERED ->
                     seen.matter(
                             level,
-                            "%s does not run it".formatted(node),
-                            stopCause(condition).orElse("An administrator stopped it there."),
+                            "it is stopped on %s".formatted(node),
+                            stopCause(condition).orElse("An administrator stopped it."),
                             seen.step(node, "start"));
             default ->
                     seen.matter(
                             level,
-                            "%s does not run it".formatted(node),
+                            "it is stopped on %s".formatted(node),
                             stopCause(condition)
                                     .orElse(
                                             condition.why().isEmpty()
-                                                    ? "It ended by itself; its log says why."
-                                                    : "It ended by itself: "
+                                                    ? "It stopped unexpectedly. Its log has the reason."
+                                                    : "It stopped unexpectedly: "
                                                             + sentence(condition.why())),
                             seen.step(node, "log"),
                             seen.step(node, "start"));
@@ -100,17 +103,19 @@ final class Absence {
         }
         // The module is not meant to run, but its last run did not end with a stop command.
         boolean unordered = condition.end() == Condition.End.ORDERED && !condition.why().isEmpty();
-        return unordered ? Optional.of("It ended: " + sentence(condition.why())) : Optional.empty();
+        return unordered
+                ? Optional.of("It stopped: " + sentence(condition.why()))
+                : Optional.empty();
     }
 
     /** A sentence about what a module in WAIT NotReady waits for. */
     static String waitsFor(Condition condition) {
         String rule = condition.rule();
         return rule.isEmpty()
-                ? "Its log says what it waits for."
+                ? "Its log shows what it is waiting for."
                 : RULES.containsKey(rule)
                         ? capital(RULES.getOrDefault(rule, "")) + "."
-                        : "The failover rule %s keeps it.".formatted(rule);
+                        : "The failover rule %s keeps it waiting.".formatted(rule);
     }
 
     /** Reports nodes of an older version: they say that they have the module, but not its state. */
@@ -119,8 +124,8 @@ final class Absence {
             found.add(
                     seen.matter(
                             Matter.Level.ATTENTION,
-                            "%s does not tell how it is there".formatted(node),
-                            "Its SafeKit is of an older version, or has just started.",
+                            "%s does not report the state of the module".formatted(node),
+                            "It runs an older version of SafeKit, or has just started.",
                             seen.step(node, "state")));
         }
     }

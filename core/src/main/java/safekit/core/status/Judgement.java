@@ -140,13 +140,14 @@ public final class Judgement {
     private void nodes() {
         for (Member member : members) {
             if (member.isSilent()) {
+                String reason = member.silence();
+                String detail = reason.equals(Member.NO_HEARTBEAT) ? "" : ": " + reason;
                 matters.add(
                         new Matter(
                                 Matter.Level.ATTENTION,
                                 "",
-                                "%s is not known to this node: %s"
-                                        .formatted(member.node(), member.silence()),
-                                "Is it on, and is its network up?",
+                                member.node() + " is unreachable" + detail,
+                                "Check that it is powered on, that its network is up and that safeadmin is running.",
                                 List.of(new Matter.Step(member.node(), "safekit status"))));
             }
         }

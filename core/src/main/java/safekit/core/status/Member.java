@@ -16,6 +16,9 @@ public record Member(
         String silence,
         List<ConfiguredModule> modules,
         List<ReportedProblem> problems) {
+    /** The {@link #silence} of a node of which nothing more is known. Scripts may match it. */
+    public static final String NO_HEARTBEAT = "nothing is heard of it";
+
     public Member {
         modules = List.copyOf(modules);
         problems = List.copyOf(problems);

@@ -64,9 +64,9 @@ final class MirrorJudge {
     private Matter bothServe() {
         return seen.matter(
                 Level.DOWN,
-                String.join(" and ", serving) + " both serve",
-                "Their heartbeats do not reach each other: repair the networks between them. Then"
-                        + " one gives way by itself, and what only it had goes to quarantine.",
+                "split brain: %s are both primary".formatted(String.join(" and ", serving)),
+                "Their heartbeats do not get through. Repair the networks between them. One node"
+                        + " then steps down automatically, and its changes are saved in a quarantine.",
                 seen.step(serving.getFirst(), "state -v"),
                 new Step("Afterwards", "", seen.command("quarantine list")));
     }
@@ -116,22 +116,22 @@ final class MirrorJudge {
     private Matter copied(String node, Condition condition) {
         return seen.matter(
                 Level.ATTENTION,
-                "%s is brought up to date%s"
+                "%s is resyncing%s"
                         .formatted(
                                 node,
                                 condition.percent() < 0 ? "" : ": " + condition.percent() + " %"),
-                "It copies what it does not have yet; until then it cannot take over.",
+                "It is copying the missing data, and cannot take over until that is complete.",
                 seen.step(node, "waitstate SECOND"));
     }
 
     private Matter degraded(String server) {
         return seen.matter(
                 Level.ATTENTION,
-                "%s serves without replication".formatted(server),
-                "Its replication broke down. It works again after a stop and a start there, which"
-                        + " interrupt the service: its log says what happened.",
+                "%s is primary without replication".formatted(server),
+                "Replication has failed there, and the log has the reason. A stop and a start"
+                        + " restore it, but interrupt the application.",
                 seen.step(server, "log"),
-                new Step("When the service may pause", server, seen.command("stop")),
+                new Step("When an interruption is acceptable", server, seen.command("stop")),
                 seen.step(server, "start"));
     }
 
@@ -140,9 +140,8 @@ final class MirrorJudge {
             return seen.matter(
                     Level.ATTENTION,
                     "only %s has the newest data".formatted(server),
-                    "%s is silent. As soon as it is back and runs the module, it is brought up to"
-                                    .formatted(String.join(", ", seen.silent()))
-                            + " date by itself.",
+                    "%s is unreachable. It resyncs automatically when it is back and runs the module."
+                            .formatted(String.join(", ", seen.silent())),
                     seen.step(server, "state -v"));
         }
         var steps = new ArrayList<Step>();
@@ -180,9 +179,9 @@ final class MirrorJudge {
             matters.add(
                     seen.matter(
                             Level.ATTENTION,
-                            "%s is secondary of a node that is not known here"
+                            "%s is secondary, but the state of its primary is unknown"
                                     .formatted(seconds.getFirst()),
-                            "The other node serves, or will be replaced in a moment.",
+                            "Either the primary is still running, or a failover is about to begin.",
                             seen.step(seconds.getFirst(), "state -v")));
             return condition(seconds.getFirst()).isReady() ? "safe on both nodes" : "being copied";
         }
@@ -190,8 +189,8 @@ final class MirrorJudge {
             matters.add(
                     seen.matter(
                             Level.DOWN,
-                            "nobody serves at this moment",
-                            "%s was secondary and takes over.".formatted(seconds.getFirst()),
+                            "no node is primary at the moment",
+                            "%s was secondary and is taking over.".formatted(seconds.getFirst()),
                             seen.step(seconds.getFirst(), "waitstate ALONE")));
             return "on " + seconds.getFirst();
         }
@@ -223,9 +222,9 @@ final class MirrorJudge {
         }
     }
 
-    /** Says that no node serves, as far as is known: a silent node may serve. */
+    /** Claims no more than is known: an unreachable node may be primary. */
     private String nobody() {
-        return seen.silent().isEmpty() ? "nobody serves" : "no node that is heard serves";
+        return seen.silent().isEmpty() ? "no node is primary" : "no reachable node is primary";
     }
 
     private boolean isNew() {
@@ -247,7 +246,7 @@ final class MirrorJudge {
                     nobody()
                             + ": %s has the newest data and is stopped"
                                     .formatted(newest.getFirst()),
-                    reason(newest.getFirst()) + " Start it first, then the other one.",
+                    reason(newest.getFirst()) + " Start that node first, then the other one.",
                     seen.step(newest.getFirst(), "start"));
         }
         if (allStopped) {
@@ -256,7 +255,7 @@ final class MirrorJudge {
             return new Matter(
                     level,
                     seen.module(),
-                    nobody() + ": it is stopped",
+                    nobody() + ": the module is stopped",
                     reason(seen.conditions().keySet().iterator().next()),
                     steps);
         }
@@ -269,11 +268,13 @@ final class MirrorJudge {
     private Matter twoVersions(Level level, List<String> nodes) {
         return seen.matter(
                 level,
-                nobody() + ": %s have each served alone".formatted(String.join(" and ", nodes)),
-                "Each may have changes that the other one lacks, and only you know whose data shall go"
-                        + " on. The log says what becomes of the other one's.",
+                nobody()
+                        + ": %s were stopped during a split brain"
+                                .formatted(String.join(" and ", nodes)),
+                "Each node may have changes that the other lacks, so you must choose whose data to"
+                        + " keep. The log explains what happens to the data of the other node.",
                 seen.step(nodes.getFirst(), "log"),
-                new Step("On the node whose data shall go on", "", seen.command("stop")),
+                new Step("On the node whose data you keep", "", seen.command("stop")),
                 seen.step("", "prim"));
     }
 
@@ -284,10 +285,10 @@ final class MirrorJudge {
     private static String reason(Condition condition) {
         return condition.end() == End.BY_ITSELF
                 ? condition.why().isEmpty()
-                        ? "It ended by itself there; its log says why."
-                        : "It ended by itself there: " + Absence.sentence(condition.why())
+                        ? "It stopped unexpectedly. Its log has the reason."
+                        : "It stopped unexpectedly: " + Absence.sentence(condition.why())
                 : condition.end() == End.NEVER_RAN
-                        ? "It was not started yet."
+                        ? "It has not been started yet."
                         : "An administrator stopped it.";
     }
 
@@ -299,12 +300,12 @@ final class MirrorJudge {
                         ? List.of(new Step(right, "", seen.command("stop")), seen.step("", "prim"))
                         : List.of(
                                 new Step(right, "", seen.command("prim")),
-                                new Step("Then on the other one", "", seen.command("start")));
+                                new Step("Then on the other node", "", seen.command("start")));
         return new Matter(
                 level,
                 seen.module(),
-                nobody() + ": it was never primary on any node",
-                "Only you know which node has the right data; the other one gets a copy of it.",
+                nobody() + ": the first primary has not been chosen",
+                "Choose the node that has the right data. The other node gets a copy of it.",
                 steps);
     }
 
@@ -322,20 +323,20 @@ final class MirrorJudge {
             }
             steps.add(
                     new Step(
-                            "Only if the data of " + other + " is lost for ever",
+                            "Only if the data of " + other + " is permanently lost",
                             node,
                             seen.command("stop")));
             steps.add(seen.step(node, "prim"));
             return new Matter(
                     level,
                     seen.module(),
-                    nobody() + ": %s waits for %s".formatted(node, other),
-                    "%s may have newer data: bring it back.".formatted(other),
+                    nobody() + ": %s is waiting for %s".formatted(node, other),
+                    "%s may have newer data, so bring it back first.".formatted(other),
                     steps);
         }
         return seen.matter(
                 level,
-                nobody() + ": %s waits".formatted(node),
+                nobody() + ": %s is waiting".formatted(node),
                 Absence.waitsFor(condition),
                 seen.step(node, "why"));
     }

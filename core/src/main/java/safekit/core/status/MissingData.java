@@ -30,7 +30,7 @@ final class MissingData {
             if (matter.steps().stream().noneMatch(step -> concerns(step, affected))) {
                 matters.add(matter);
             } else if (line.serving().isEmpty()) {
-                String what = "nobody serves: the data volume is missing on " + nodes;
+                String what = "no node is primary: the data volume is missing on " + nodes;
                 matters.add(new Matter(matter.level(), line.module(), what, "", List.of()));
             }
         }

@@ -42,8 +42,8 @@ class JudgementTest {
                         "MODULE  KIND    SERVED BY  DATA",
                         "db      mirror  node1      on node1 only",
                         "",
-                        "db: node2 does not run it.",
-                        "  An administrator stopped it there.",
+                        "db: it is stopped on node2.",
+                        "  An administrator stopped it.",
                         "    on node2:  safekit start -m db");
     }
 
@@ -67,7 +67,7 @@ class JudgementTest {
                                         ALONE,
                                         Condition.stopped(Copy.OLD, End.ORDERED, "prim refused")))
                                 .cause())
-                .isEqualTo("It ended: prim refused.");
+                .isEqualTo("It stopped: prim refused.");
         Condition refused = Condition.startRefused(Copy.SAME, "/srv/data is missing");
         for (Condition other : List.of(ALONE, waits(Copy.SAME), Condition.shutDown(Copy.SAME))) {
             assertThat(mirror(other, refused).matters())
@@ -82,7 +82,7 @@ class JudgementTest {
     void the_secondary_ended_by_itself() {
         StatusReport report =
                 mirror(ALONE, Condition.stopped(Copy.SAME, End.BY_ITSELF, "/srv/data is a link"));
-        assertThat(only(report).cause()).isEqualTo("It ended by itself: /srv/data is a link.");
+        assertThat(only(report).cause()).isEqualTo("It stopped unexpectedly: /srv/data is a link.");
         assertThat(commands(report)).containsExactly("node2: log", "node2: start");
     }
 
@@ -100,9 +100,9 @@ class JudgementTest {
                 .containsExactly(ALONE, copying.withPercent(42));
         assertThat(only(mirror(ALONE.withPercent(100), copying.withPercent(100))).what())
                 .as("left over from an earlier resync")
-                .isEqualTo("node2 is brought up to date");
+                .isEqualTo("node2 is resyncing");
         assertThat(report.modules().getFirst().data()).isEqualTo("being copied to node2, 42 %");
-        assertThat(only(report).what()).isEqualTo("node2 is brought up to date: 42 %");
+        assertThat(only(report).what()).isEqualTo("node2 is resyncing: 42 %");
         assertThat(report.exitCode()).isEqualTo(1);
     }
 
@@ -111,7 +111,7 @@ class JudgementTest {
         StatusReport report = mirror(ALONE, ALONE);
         assertThat(report.exitCode()).isEqualTo(4);
         assertThat(report.modules().getFirst().serving()).containsExactly("node1", "node2");
-        assertThat(only(report).what()).isEqualTo("node1 and node2 both serve");
+        assertThat(only(report).what()).isEqualTo("split brain: node1 and node2 are both primary");
     }
 
     @Test
@@ -119,7 +119,7 @@ class JudgementTest {
         StatusReport report = mirror(waits(Copy.NEW), waits(Copy.NEW));
         assertThat(report.exitCode()).isEqualTo(4);
         assertThat(only(report).what())
-                .isEqualTo("nobody serves: it was never primary on any node");
+                .isEqualTo("no node is primary: the first primary has not been chosen");
         assertThat(commands(report)).containsExactly(": stop", ": prim");
     }
 
@@ -127,7 +127,7 @@ class JudgementTest {
     void both_wait_after_a_split_brain() {
         StatusReport report = mirror(waits(Copy.GOOD), waits(Copy.GOOD));
         assertThat(only(report).what())
-                .isEqualTo("nobody serves: node1 and node2 have each served alone");
+                .isEqualTo("no node is primary: node1 and node2 were stopped during a split brain");
         assertThat(commands(report)).containsExactly("node1: log", ": stop", ": prim");
     }
 
@@ -149,14 +149,15 @@ class JudgementTest {
                         "MODULE  KIND    SERVED BY  DATA",
                         "db      mirror  not known  not known",
                         "",
-                        "db: no node that is heard serves: node1 waits for node2.",
-                        "  node2 may have newer data: bring it back.",
-                        "  Only if the data of node2 is lost for ever:",
+                        "db: no reachable node is primary: node1 is waiting for node2.",
+                        "  node2 may have newer data, so bring it back first.",
+                        "  Only if the data of node2 is permanently lost:",
                         "    here:  safekit stop -m db",
                         "    here:  safekit prim -m db",
                         "",
-                        "node2 is not known to this node: nothing is heard of it.",
-                        "  Is it on, and is its network up?",
+                        "node2 is unreachable.",
+                        "  Check that it is powered on, that its network is up and that safeadmin is",
+                        "  running.",
                         "    on node2:  safekit status");
     }
 
@@ -166,9 +167,7 @@ class JudgementTest {
         assertThat(report.exitCode()).isEqualTo(1);
         assertThat(report.matters())
                 .extracting(Matter::what)
-                .containsExactly(
-                        "node2 is not known to this node: nothing is heard of it",
-                        "only node1 has the newest data");
+                .containsExactly("node2 is unreachable", "only node1 has the newest data");
     }
 
     @Test
@@ -180,7 +179,7 @@ class JudgementTest {
                         -1,
                         "degraded_server");
         assertThat(only(mirror(ALONE, waiting)).what())
-                .isEqualTo("node1 serves without replication");
+                .isEqualTo("node1 is primary without replication");
     }
 
     @Test
@@ -234,7 +233,7 @@ class JudgementTest {
         StatusReport report =
                 Judgement.of(
                         "node1", List.of(member("node1", "db", Mode.MIRROR, PRIM), old), List.of());
-        assertThat(only(report).what()).isEqualTo("node2 does not tell how it is there");
+        assertThat(only(report).what()).isEqualTo("node2 does not report the state of the module");
     }
 
     @Test
@@ -372,7 +371,7 @@ class JudgementTest {
     private static Member member(
             String node, String module, Mode mode, @Nullable Condition condition) {
         return condition == null
-                ? new Member(node, "nothing is heard of it", List.of())
+                ? new Member(node, Member.NO_HEARTBEAT, List.of())
                 : new Member(
                         node, "", List.of(new Member.ConfiguredModule(module, mode, condition)));
     }

@@ -88,7 +88,7 @@ class HangingDiskTest extends OnTwoNodes {
 
     private static void reports(Node node, String text) {
         assertThat(awaitStatus(node, text))
-                .doesNotContain("All is well", "safe on both nodes", "both serve");
+                .doesNotContain("All is well", "safe on both nodes", "both primary");
     }
 
     /** After the thaw the nodes become a pair without a command, and no note is lost. */

@@ -19,6 +19,7 @@ import safekit.core.farm.MemberTable;
 import safekit.core.farm.Membership;
 import safekit.core.farm.View;
 import safekit.core.message.CommandLogLine;
+import safekit.core.status.Member;
 import safekit.core.wire.ClusterKey;
 import safekit.core.wire.Envelope;
 import safekit.core.wire.Header;
@@ -165,12 +166,12 @@ final class ClusterLink implements Conversation.Listener, TableExchange.Sender {
         Hint hint = lately(node);
         Hint stranger = lately(STRANGER);
         if (((alive >>> node) & 1) != 0) {
-            return "it is there, what it has is not known yet";
+            return "it is still connecting";
         } else if (hint != null) {
             return hint.sentence();
         }
         return stranger == null
-                ? "nothing is heard of it"
+                ? Member.NO_HEARTBEAT
                 : "nothing is heard of it, but of " + stranger.sentence();
     }
 

@@ -230,7 +230,7 @@ class SupervisionTest {
         var stopped = node.run("status");
         assertThat(stopped.code()).isEqualTo(1);
         assertThat(stopped.out())
-                .contains("mirror  mirror  not known", "node2 is not known to this node: nothing")
+                .contains("mirror  mirror  not known", "node2 is unreachable.")
                 .contains("safekit prim -m mirror");
         start();
         assertThat(node.run("status", "output=json").out())

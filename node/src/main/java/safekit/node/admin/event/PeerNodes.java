@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.core.farm.MemberTable;
+import safekit.core.status.Member;
 import safekit.node.cluster.Cluster;
 import safekit.node.local.MessageChannel;
 
@@ -91,7 +92,7 @@ public final class PeerNodes implements AutoCloseable {
         tables.get().forEach(table -> living.put(table.confinfo().node(), table));
         Map<String, String> reasons = silent.get();
         for (String node : others) {
-            String reason = reasons.getOrDefault(node, "nothing is heard of it");
+            String reason = reasons.getOrDefault(node, Member.NO_HEARTBEAT);
             watches.computeIfAbsent(node, _ -> PeerWatch.start(node, bus.buffer(), connector))
                     .update(new PeerWatch.Membership(applied, living.get(node), reason));
         }

@@ -111,7 +111,7 @@ public record StatusHandlers(
             if (checked.containsKey(node)) {
                 members.add(checked.get(node));
             } else if (table == null) {
-                String reason = unreachable.getOrDefault(node, "nothing is heard of it");
+                String reason = unreachable.getOrDefault(node, Member.NO_HEARTBEAT);
                 members.add(new Member(node, reason, List.of()));
             } else {
                 members.add(new Member(node, "", modulesOf(table), table.problems()));

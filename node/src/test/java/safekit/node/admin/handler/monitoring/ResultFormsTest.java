@@ -49,8 +49,8 @@ class ResultFormsTest {
                 .contains(
                         """
                         "matters":[{"level":"attention","module":"",\
-                        "what":"node2 is not known to this node: it is off",\
-                        "cause":"Is it on, and is its network up?",\
+                        "what":"node2 is unreachable: it is off",\
+                        "cause":"Check that it is powered on, that its network is up and that safeadmin is running.",\
                         "steps":[{"when":"","node":"node2","command":"safekit status",\
                         "action":{"operation":"status","module":"","arguments":{}}}]}""");
     }
@@ -100,7 +100,7 @@ class ResultFormsTest {
                         "GOOD<All is well.>");
         assertThat(text(status(new Member("node2", "it is off", List.of()))))
                 .contains(
-                        "WARNING<node2 is not known to this node: it is off.>",
+                        "WARNING<node2 is unreachable: it is off.>",
                         "    on node2:  safekit status");
     }
 
