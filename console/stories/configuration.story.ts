@@ -204,7 +204,9 @@ test('a module is created, downloaded, restored and replaced', async ({ page }) 
   await expect(create).toBeDisabled();
   await name.fill('web');
   await create.click();
-  await expect(page.getByRole('dialog').getByRole('alert')).toContainText('is not a zip file');
+  await expect(page.getByRole('dialog').getByRole('alert')).toContainText(
+    /the uploaded file is not a zip file/i,
+  );
   await review(page, 'modules-upload');
   await file.setInputFiles(template);
   await create.click();

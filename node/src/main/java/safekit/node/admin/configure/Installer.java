@@ -85,10 +85,24 @@ public final class Installer {
                                     + " and install it by its name");
         }
         try (var archive = new TemporaryArchive(services.home(), name)) {
-            archive.receive(content);
-            InstalledModule installed =
-                    install(name, archive.file().toString(), id, reinstall, reporter);
-            return new InstalledModule(name, installed.id(), null);
+            String file = archive.file().toString();
+            try {
+                archive.receive(content);
+                int installedId = install(name, file, id, reinstall, reporter).id();
+                return new InstalledModule(name, installedId, null);
+            } catch (CommandFailed failed) {
+                // The temporary path means nothing to the client.
+                Problem problem = failed.problem();
+                String message = problem.message().replace(file, "the uploaded file");
+                throw new CommandFailed(
+                                new Problem(
+                                        problem.code(),
+                                        message,
+                                        problem.cause(),
+                                        problem.advice(),
+                                        problem.nextSteps()))
+                        .withExitCode(failed.exitCode());
+            }
         }
     }
 
