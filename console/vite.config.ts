@@ -16,6 +16,11 @@ export default defineConfig({
     license: { fileName: 'licenses.md' },
     reportCompressedSize: false,
     chunkSizeWarningLimit: 1000,
+    // The first page loads one script and one style sheet instead of 80 small files, which
+    // compress badly.
+    rolldownOptions: {
+      output: { codeSplitting: { groups: [{ name: 'main', tags: ['$initial'] }] } },
+    },
   },
   test: { include: ['src/**/*.test.ts'] },
 });

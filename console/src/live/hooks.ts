@@ -4,6 +4,9 @@ import { statusQuery } from '../api/queries';
 import { type ClusterEvent, type Instance, own } from './cluster';
 import { liveState, type LiveState, onEvent, onLiveState } from './stream';
 
+/** Events come in bursts while modules change state, which is when the nodes are busiest. */
+const REFRESH_PAUSE_MS = 300;
+
 /** A part of the current values. `select` must return a stored object or a primitive value. */
 export function useLive<T>(select: (state: LiveState) => T): T {
   return useSyncExternalStore(onLiveState, () => select(liveState()));
@@ -18,29 +21,34 @@ export function useEvents(listener: (event: ClusterEvent) => void) {
   useEffect(() => onEvent((event) => notify(event)), []);
 }
 
-/**
- * A query that is repeated after the events that concern it, and after a reconnection. A burst of
- * events causes one request now and one afterwards.
- */
-export function useLiveQuery<T, Key extends QueryKey>(
-  options: UseQueryOptions<T, Error, T, Key>,
+/** Runs `refresh` after the events that concern it, and after a reconnection. */
+export function useRefresh(
+  refresh: () => Promise<unknown>,
   concerns: (event: ClusterEvent) => boolean,
 ) {
-  const query = useQuery(options);
-  const refresh = useRef({ running: false, again: false });
+  const progress = useRef({ running: false, again: false });
   useEvents(async (event) => {
-    if (options.enabled === false) return;
     if (event.type !== 'SYNCED' && event.type !== 'GAP' && !concerns(event)) return;
-    const current = refresh.current;
+    const current = progress.current;
     current.again = true;
     if (current.running) return;
     current.running = true;
     while (current.again) {
       current.again = false;
-      await query.refetch();
+      await refresh();
+      await new Promise((resolve) => setTimeout(resolve, REFRESH_PAUSE_MS));
     }
     current.running = false;
   });
+}
+
+/** A query that is repeated after the events that concern it, and after a reconnection. */
+export function useLiveQuery<T, Key extends QueryKey>(
+  options: UseQueryOptions<T, Error, T, Key>,
+  concerns: (event: ClusterEvent) => boolean,
+) {
+  const query = useQuery(options);
+  useRefresh(async () => options.enabled !== false && query.refetch(), concerns);
   return query;
 }
 

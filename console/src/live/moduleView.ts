@@ -39,6 +39,8 @@ export interface ModuleView {
 const DRAWN =
   /^(state\.remote$|heartbeat\.|usersetting\.|farm\..*_0$|rfs\.(degraded|rei_progress|rei_eta|unreplicated_bytes)$)/;
 
+const BY_NAME = new Intl.Collator('en', { numeric: true });
+
 export function moduleNames(status: Status, { cluster }: LiveState): string[] {
   const names = new Set([
     ...status.modules.map((each) => each.module),
@@ -46,7 +48,7 @@ export function moduleNames(status: Status, { cluster }: LiveState): string[] {
       Object.keys(modules).filter((name) => modules[name]?.state),
     ),
   ]);
-  return [...names].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+  return [...names].sort(BY_NAME.compare);
 }
 
 export function moduleView(

@@ -2,7 +2,7 @@ import { useQueries } from '@tanstack/react-query';
 import { api, result } from '../api/client';
 import { layoutQuery, queryClient } from '../api/queries';
 import type { Schema } from '../api/types';
-import { useEvents, useLive, useStatus } from './hooks';
+import { useLive, useRefresh, useStatus } from './hooks';
 import { moduleNames, type ModuleView, moduleView } from './moduleView';
 
 /** A node describes only its own modules, so some may have to come from other nodes. */
@@ -22,11 +22,10 @@ function useLayouts(status?: Schema<'ClusterStatus'>): Schema<'LayoutModule'>[] 
 
 /** Keeps the layouts current. A configuration has no event of its own, but it runs as a job. */
 export function useLayoutUpdates() {
-  useEvents(({ type, state }) => {
-    if (['SYNCED', 'GAP', 'NODE', 'REMOVED'].includes(type) || state === 'SUCCEEDED') {
-      void queryClient.invalidateQueries({ queryKey: layoutQuery.queryKey });
-    }
-  });
+  useRefresh(
+    () => queryClient.invalidateQueries({ queryKey: layoutQuery.queryKey }),
+    ({ type, state }) => type === 'NODE' || type === 'REMOVED' || state === 'SUCCEEDED',
+  );
 }
 
 /** The modules of all nodes, or only the named one. Undefined until the first values are there. */

@@ -1,6 +1,7 @@
 // The browser's side of `make bench AREA=console`; docs/performance.md describes the method.
-import { expect, type Page } from '@playwright/test';
-import { appendFileSync } from 'node:fs';
+import { type Browser, expect, type Page } from '@playwright/test';
+import { appendFileSync, existsSync, writeFileSync } from 'node:fs';
+import { getPriority } from 'node:os';
 import { attach } from './control';
 import { Lab } from './lab';
 import { load } from './load';
@@ -72,9 +73,20 @@ async function watchStates() {
   return { changed, shown };
 }
 
+/** The browser stands for another machine, so it should not wait for the nodes' processes. */
+async function raisePriority(browser: Browser) {
+  const devtools = await browser.newBrowserCDPSession();
+  const { processInfo } = await devtools.send('SystemInfo.getProcessInfo');
+  const main = processInfo.find(({ type }) => type === 'browser');
+  // With autogroups, the kernel shares the CPUs between sessions and nice applies within one.
+  const group = `/proc/${String(main?.id)}/autogroup`;
+  if (existsSync(group)) writeFileSync(group, String(getPriority()));
+}
+
 test.describe.configure({ mode: 'serial', timeout: 3_600_000 });
 test.use({ serviceWorkers: 'block' });
-test.beforeAll(async () => {
+test.beforeAll(async ({ browser }) => {
+  await raisePriority(browser);
   lab.use(await attach(process.env.LAB ?? 'mirror'));
 });
 test.beforeEach(({ page }) => logIn(page, node1));

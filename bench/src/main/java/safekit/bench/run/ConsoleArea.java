@@ -52,8 +52,9 @@ final class ConsoleArea implements Area {
     }
 
     private static void runBrowser(Request request) {
-        var npm = new ProcessBuilder("npm", "run", "-s", "bench").directory(CONSOLE.toFile());
-        npm.redirectErrorStream(true).redirectOutput(OUTPUT.toFile());
+        // The browser stands for another machine, so it should not wait for the nodes' processes.
+        var npm = new ProcessBuilder("nice", "-n", "-15", "npm", "run", "-s", "bench");
+        npm.directory(CONSOLE.toFile()).redirectErrorStream(true).redirectOutput(OUTPUT.toFile());
         npm.environment().put("LAB", LAB);
         npm.environment().put("SAMPLES", SAMPLES.toString());
         npm.environment().put("QUICK", request.quick() ? "1" : "");
