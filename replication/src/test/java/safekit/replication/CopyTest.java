@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import safekit.core.generation.Meeting;
+import safekit.replication.settings.CopyProgress;
 import safekit.replication.settings.Report;
 
 /** What the secondary is told of a copy, and how fast a copy may be. */
@@ -49,6 +51,44 @@ class CopyTest {
             Files.write(pair.primary.directory.resolve("large"), noise(8_000_000));
             pair.copy(Meeting.Copy.EVERYTHING);
             assertThat(pair.secondary.received.getLast().seconds()).isGreaterThan(1.6);
+        }
+    }
+
+    @Test
+    void progress_counts_data_that_differs_only_when_it_has_been_sent() throws Exception {
+        long bytesPerSecond = 100_000;
+        var slow = new Host.Options(true, TimeUnit.SECONDS.toNanos(20), bytesPerSecond);
+        try (var pair = new Pair(slow)) {
+            pair.alone();
+            Files.write(pair.primary.directory.resolve("large"), noise(20_000_000));
+            Files.write(pair.secondary.directory.resolve("large"), noise(20_000_001));
+            pair.beginCopy(Meeting.Copy.EVERYTHING);
+            Inquiries primary = pair.primary.replication.inquiries();
+            Host.until(() -> primary.progress().bytesDone() > 0);
+            CopyProgress progress = primary.progress();
+            long allowed = (long) (bytesPerSecond * (progress.seconds() + 2));
+            assertThat(progress.bytesDone()).isLessThan(allowed);
+        }
+    }
+
+    @Test
+    void progress_counts_each_byte_once() throws Exception {
+        try (var pair = new Pair(Host.Options.RECEIPT)) {
+            pair.alone();
+            long total = 0;
+            for (int size : new int[] {1_000, 200_000, 9_000_000}) {
+                byte[] changed = noise(size);
+                changed[size / 2]++;
+                for (String name : List.of("new", "same", "changed")) {
+                    Files.write(pair.primary.directory.resolve(name + size), noise(size));
+                    total += size;
+                }
+                Files.write(pair.secondary.directory.resolve("same" + size), noise(size));
+                Files.write(pair.secondary.directory.resolve("changed" + size), changed);
+            }
+            pair.copy(Meeting.Copy.EVERYTHING);
+            assertThat(pair.primary.replication.inquiries().progress().bytesDone())
+                    .isEqualTo(total);
         }
     }
 

@@ -25,7 +25,7 @@ public final class CopyCount {
         compared += length;
     }
 
-    /** Counts data of a file that needs no second look, unless it differs. */
+    /** Counts data that was sent, or that the secondary already has. */
     public void passed(long length) {
         bytesDone += length;
     }
@@ -40,7 +40,7 @@ public final class CopyCount {
         return new Report.Sent(bytes, files, compared, everything);
     }
 
-    /** Bytes of files that were looked at, whether they travelled or not. */
+    /** Bytes that need no more work, whether they were sent or not. */
     public long bytesDone() {
         return bytesDone;
     }

@@ -234,8 +234,9 @@ final class FileCopy {
                         file.open++;
                         questions.ask(number, answer -> answered(question, answer));
                         count.compared(first ? zone.length() : 0);
+                    } else {
+                        count.passed(length);
                     }
-                    count.passed(first ? length : 0);
                 });
     }
 
@@ -264,6 +265,7 @@ final class FileCopy {
             question.file().unlike = differing.cardinality() == answer.blocks();
         }
         if (differing.isEmpty()) {
+            count.passed(question.length());
             over(question.file());
         } else {
             readers.first(() -> differs(question, differing, answer.blocks()));
@@ -279,6 +281,7 @@ final class FileCopy {
         boolean all = differing.cardinality() == blocks;
         boolean coarse = question.blockSize() == BlockCompare.COARSE;
         boolean closer = coarse && !(all && (question.file().unlike || blocks == 1));
+        long different = 0;
         for (int block = differing.nextSetBit(0); block >= 0; ) {
             int run = BlockCompare.run(differing, block);
             long from = question.offset() + (long) block * question.blockSize();
@@ -291,19 +294,21 @@ final class FileCopy {
             } else {
                 copy(question.file(), from, length);
             }
+            different += length;
             block = differing.nextSetBit(block + run);
         }
-        locked(() -> over(question.file()));
+        long equal = question.length() - different;
+        locked(
+                () -> {
+                    count.passed(equal);
+                    over(question.file());
+                });
     }
 
     /** Sends data that is known to differ. */
     void exactly(CopyWork.File file, long from, long length) throws IOException, Cancelled {
         copy(file, from, length);
-        locked(
-                () -> {
-                    count.passed(length);
-                    over(file);
-                });
+        locked(() -> over(file));
     }
 
     private void copy(CopyWork.File file, long offset, long length) throws IOException, Cancelled {
@@ -330,7 +335,7 @@ final class FileCopy {
                         sent(file, got);
                         commit(file, got);
                     }
-                    count.passed(file.fresh ? length : 0);
+                    count.passed(length);
                 });
     }
 

@@ -251,12 +251,12 @@ final class SmallFiles {
         var question = new CopyWork.Question(file, 0, length, block, true);
         questions.ask(number, answer -> answered(question, answer));
         copy.count().compared(length);
-        copy.count().passed(length);
     }
 
     private void answered(CopyWork.Question question, Signal.Differences answer) {
         BitSet differing = BitSet.valueOf(answer.differing().toArray());
         if (differing.isEmpty()) {
+            copy.count().passed(question.length());
             copy.done(question.file());
         } else if (answer.blocks() == 1) {
             readers.first(() -> again(question.file()));
@@ -282,6 +282,7 @@ final class SmallFiles {
                         copy.begin(file, node, one -> ZoneWork.from(copy, one, 0));
                     } else {
                         whole(file, node, content.extended, data);
+                        copy.count().passed(data.remaining());
                     }
                 });
     }
