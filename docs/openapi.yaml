@@ -2734,6 +2734,80 @@ paths:
                 $ref: '#/components/schemas/BootSettings'
         default:
           $ref: '#/components/responses/Problem'
+  /modules/{module}/clean:
+    post:
+      operationId: postModuleClean
+      tags:
+      - maintenance
+      summary: Delete a module's log and resources, or kill its process
+      description: If no module is given, it applies to all modules of this node. Replicated data, the replication state, quarantines, switches, maintenance mode and the command log are kept.
+      x-role: Admin
+      x-operation: clean
+      x-command: safekit clean -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                target:
+                  type: string
+                  enum:
+                  - all
+                  - log
+                  - process
+                  - resource
+                  default: all
+                  description: Log deletes the module's log and script output. resource deletes the resources of a stopped module and their history. process kills the module process as in a crash, and needs -m. all, the default, is log and resource
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              additionalProperties: false
+            example: {}
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
   /init:
     post:
       operationId: postInit

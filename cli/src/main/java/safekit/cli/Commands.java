@@ -13,14 +13,7 @@ import safekit.core.config.Spelling;
 final class Commands {
     /** Commands of SafeKit 8 that this version lacks. They get a message of their own. */
     private static final List<String> UNAVAILABLE =
-            List.of(
-                    "notification",
-                    "uninstall",
-                    "safeagent",
-                    "logsave",
-                    "dump",
-                    "snapshot",
-                    "clean");
+            List.of("notification", "safeagent", "logsave", "dump", "snapshot");
 
     private static final int MAX_NAME_WORDS = 3;
 

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import safekit.api.Operation;
 import safekit.api.Operation.Trait;
 import safekit.api.Parameter;
+import safekit.api.catalog.CleanupOperations;
 import safekit.api.catalog.InitOperations;
 import safekit.core.base.ModuleState;
 import safekit.core.local.LocalMessage.Request;
@@ -136,6 +137,11 @@ public final class Main {
         words.addAll(OnNodes.option(arguments));
         if (operation.name().startsWith("upgrade ") && operation.is(Trait.CLIENT_SIDE)) {
             return upgrade(socket, words);
+        }
+        if (operation.name().equals(CleanupOperations.UNINSTALL.name())) {
+            // The launcher runs the valid forms itself.
+            throw new UsageError(
+                    "uninstall works on this node only, without -H: safekit uninstall [-all]");
         }
         var secrets = new Secrets(operation);
         Parameter<?> password = secrets.missing(words);

@@ -20,6 +20,7 @@ public final class Catalog {
         add(MaintenanceOperations.SUBJECT);
         add(SwitchOperations.SUBJECT);
         add(UpgradeOperations.SUBJECT);
+        add(CleanupOperations.SUBJECT);
         add(InitOperations.SUBJECT);
         add(ModuleOperations.SUBJECT);
         add(ModuleFileOperations.SUBJECT);

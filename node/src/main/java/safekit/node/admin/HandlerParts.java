@@ -6,6 +6,7 @@ import safekit.node.admin.handler.cluster.ClusterHandlers;
 import safekit.node.admin.handler.cluster.InitHandlers;
 import safekit.node.admin.handler.cluster.TopologyHandlers;
 import safekit.node.admin.handler.control.AllNodesHandlers;
+import safekit.node.admin.handler.control.CleanHandlers;
 import safekit.node.admin.handler.control.DrainHandlers;
 import safekit.node.admin.handler.control.ExpectedState;
 import safekit.node.admin.handler.control.LoopHandlers;
@@ -120,6 +121,8 @@ record HandlerParts(
                 .register(handlers);
         handlers.setPrecondition(
                 new ExpectedState(modules, states, services.cluster(), members::others));
+        new CleanHandlers(services.home(), modules, supervisor, bootStarts, stops, records)
+                .register(handlers);
         new LoopHandlers(modules, supervisor).register(handlers);
         var switches = new SwitchHandlers(services.home(), modules, supervisor, records);
         switches.register(handlers);

@@ -12,7 +12,7 @@ import safekit.core.status.ReportedProblem;
 
 /** The log of a node: one line for each command that changes something. Thread-safe. */
 public final class CommandLog implements AutoCloseable {
-    private static final List<String> SCHEMA =
+    static final List<String> SCHEMA =
             List.of(
                     "CREATE TABLE IF NOT EXISTS command(id INTEGER PRIMARY KEY AUTOINCREMENT,"
                             + " date INTEGER NOT NULL, type TEXT NOT NULL, module TEXT NOT NULL,"

@@ -33,6 +33,9 @@ final class Database implements AutoCloseable {
     /** At most so many changes wait for the writing thread; more are lost. */
     static final int QUEUE = 10_000;
 
+    /** The suffix of a corrupt file that was put aside. */
+    static final String CORRUPT = ".corrupt";
+
     private static final int BATCH = 500;
     private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
     private static final long RETRY_MILLIS = 1000;
@@ -261,12 +264,12 @@ final class Database implements AutoCloseable {
      * could then start no thread. The directory is touched because closing a descriptor of the file
      * would release SQLite's locks. If that fails, the write that follows reports the cause.
      */
-    private void awaitThaw() {
+    static void awaitThaw(Path file) {
         boolean _ = FileTree.parent(file).toFile().setLastModified(System.currentTimeMillis());
     }
 
     private void apply(List<Change> batch) throws SQLException {
-        awaitThaw();
+        awaitThaw(file);
         Connection open = connected();
         open.setAutoCommit(false);
         if (failure != null) {
@@ -291,23 +294,31 @@ final class Database implements AutoCloseable {
     private Connection connected() throws SQLException {
         Connection open = connection;
         if (open == null) {
-            try {
-                PrivateFile.ensure(
-                        file); // A reader could hold SQLite's locks and block all writes.
-            } catch (IOException e) {
-                throw new SQLException("unable to open the database: " + e, e);
-            }
-            var config = new SQLiteConfig();
-            config.setJournalMode(SQLiteConfig.JournalMode.WAL);
-            config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
-            config.setBusyTimeout(5000);
-            open = connect(config, file);
+            open = write(file, schema);
             connection = open;
-            try (Statement statement = open.createStatement()) {
-                for (String line : schema) {
-                    statement.execute(line);
-                }
+        }
+        return open;
+    }
+
+    /** Opens a connection for writing, and creates the file and its tables if they are missing. */
+    static Connection write(Path file, List<String> schema) throws SQLException {
+        try {
+            PrivateFile.ensure(file); // A reader could hold SQLite's locks and block all writes.
+        } catch (IOException e) {
+            throw new SQLException("unable to open the database: " + e, e);
+        }
+        var config = new SQLiteConfig();
+        config.setJournalMode(SQLiteConfig.JournalMode.WAL);
+        config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
+        config.setBusyTimeout(5000);
+        Connection open = connect(config, file);
+        try (Statement statement = open.createStatement()) {
+            for (String line : schema) {
+                statement.execute(line);
             }
+        } catch (SQLException e) {
+            open.close();
+            throw e;
         }
         return open;
     }
@@ -328,7 +339,7 @@ final class Database implements AutoCloseable {
      * Whether this error means that the file is corrupt. The low byte of the code is the kind of
      * error; the other bytes say where SQLite met it, for example in an index.
      */
-    private static boolean corrupt(SQLException e) {
+    static boolean corrupt(SQLException e) {
         int kind = e instanceof SQLiteException known ? known.getResultCode().code & 0xff : 0;
         return kind == SQLiteErrorCode.SQLITE_NOTADB.code
                 || kind == SQLiteErrorCode.SQLITE_CORRUPT.code;
@@ -338,7 +349,7 @@ final class Database implements AutoCloseable {
         try {
             Files.move(
                     file,
-                    file.resolveSibling(file.getFileName() + ".corrupt"),
+                    file.resolveSibling(file.getFileName() + CORRUPT),
                     StandardCopyOption.REPLACE_EXISTING);
             Files.deleteIfExists(file.resolveSibling(file.getFileName() + "-wal"));
             Files.deleteIfExists(file.resolveSibling(file.getFileName() + "-shm"));

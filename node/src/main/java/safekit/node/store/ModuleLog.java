@@ -21,7 +21,7 @@ import safekit.node.systemd.SystemJournal;
 
 /** The log of one module. Thread-safe; writing returns at once. */
 public final class ModuleLog implements AutoCloseable {
-    private static final List<String> SCHEMA =
+    static final List<String> SCHEMA =
             List.of(
                     "CREATE TABLE IF NOT EXISTS log(id INTEGER PRIMARY KEY AUTOINCREMENT,"
                             + " date INTEGER NOT NULL, level TEXT NOT NULL, origin TEXT NOT NULL,"

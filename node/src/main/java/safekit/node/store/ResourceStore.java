@@ -14,7 +14,7 @@ import safekit.core.status.ReportedProblem;
  * Thread-safe; writing returns at once.
  */
 public final class ResourceStore implements AutoCloseable {
-    private static final List<String> SCHEMA =
+    static final List<String> SCHEMA =
             List.of(
                     "CREATE TABLE IF NOT EXISTS resource(name TEXT PRIMARY KEY,"
                             + " value TEXT NOT NULL, date INTEGER NOT NULL, setter TEXT NOT NULL)",

@@ -77,6 +77,7 @@ public final class Routes {
             GET    /modules/{module}/log/recent           | log
             GET    /modules/{module}/log/stream           | logview
             GET    /modules/{module}/log/{id}/output      | history script
+            POST   /modules/{module}/clean                | clean
             POST   /modules/{module}/whatif               | whatif
             POST   /modules/{module}/rfssync/external-unchecked | rfssync -d
             GET    /actions                               | job list

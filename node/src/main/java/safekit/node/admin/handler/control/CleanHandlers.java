@@ -1,0 +1,161 @@
+package safekit.node.admin.handler.control;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.Problem;
+import safekit.api.catalog.CleanupOperations;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.supervision.BootStarts;
+import safekit.node.admin.supervision.RunningModule;
+import safekit.node.admin.supervision.StartMark;
+import safekit.node.admin.supervision.Stops;
+import safekit.node.admin.supervision.Supervisor;
+import safekit.node.admin.warden.Records;
+import safekit.node.home.Home;
+import safekit.node.home.ModuleHome;
+import safekit.node.store.Cleanup;
+import safekit.node.store.ResourceStore;
+import safekit.node.store.ResourceStore.Assignment;
+
+/**
+ * Implements {@code clean} and {@code dbclean.sh}. Only the databases and the script output are
+ * touched: a module never reads them to decide anything.
+ */
+public record CleanHandlers(
+        Home home,
+        Modules modules,
+        Supervisor supervisor,
+        BootStarts boots,
+        Stops stops,
+        Records records) {
+
+    public void register(Handlers handlers) {
+        handlers.addAction(CleanupOperations.CLEAN, this::clean);
+        handlers.addAction(CleanupOperations.DBCLEAN, this::deleteExpired);
+    }
+
+    private void clean(Call call) throws IOException, CommandFailed {
+        String only = call.find(Common.OPTIONAL_MODULE);
+        String target = call.get(CleanupOperations.TARGET);
+        List<String> names =
+                only == null
+                        ? List.copyOf(modules.installed().keySet())
+                        : List.of(modules.required(only).name());
+        if (target.equals("process")) {
+            if (only == null) {
+                throw new CommandFailed(
+                                Problem.Code.INVALID_ARGUMENT,
+                                "clean process needs -m AM, because it kills that module")
+                        .advise("%s stops all modules cleanly", "safekit shutdown");
+            }
+            kill(home.module(only), call);
+            return;
+        }
+        if (!target.equals("log")) {
+            requireStopped(names, call);
+            for (String name : names) {
+                supervisor.whileStopped(name, () -> cleanResources(home.module(name), call));
+            }
+        }
+        if (!target.equals("resource")) {
+            for (String name : names) {
+                cleanLog(home.module(name), call);
+            }
+        }
+    }
+
+    /** Checks all modules first, so that a refused command has deleted nothing. */
+    private void requireStopped(List<String> names, Call call) throws IOException, CommandFailed {
+        for (String name : names) {
+            stops.awaitEnd(name, "clean", call);
+            if (supervisor.running().contains(name)) {
+                throw new CommandFailed(
+                                Problem.Code.CONFLICT,
+                                "the module %s is running and needs its resources".formatted(name))
+                        .advise(
+                                "stop it first with %s, or delete only its log with %s",
+                                "safekit stop -m " + name, "safekit clean log -m " + name);
+            }
+        }
+    }
+
+    private void kill(ModuleHome module, Call call) throws IOException, CommandFailed {
+        String name = module.name();
+        stops.ordered(name);
+        StartMark.of(module).clear();
+        boots.cancel(module);
+        if (supervisor.isStopped(name)) {
+            call.step("The module %s has no process".formatted(name));
+            return;
+        }
+        supervisor.killForGood(name);
+        stops.awaitEnd(name, "clean", call);
+        call.step("The process of the module %s was killed".formatted(name));
+    }
+
+    private void cleanLog(ModuleHome module, Call call) throws IOException, CommandFailed {
+        String name = module.name();
+        // A module without a log has never run, which status must still report.
+        if (Files.exists(module.log())) {
+            if (!Cleanup.MODULE_LOG.empty(module.log())) {
+                if (supervisor.runs(name)) {
+                    throw RunningModule.refusal(name, "is running, and its log is corrupt");
+                }
+                supervisor.whileStopped(name, () -> Cleanup.MODULE_LOG.replace(module.log()));
+            }
+            records.print(name, true, "Action clean log called by " + call.author());
+        }
+        try (DirectoryStream<Path> userlogs =
+                Files.newDirectoryStream(module.userVar(), "userlog_*.ulog")) {
+            for (Path userlog : userlogs) {
+                Files.deleteIfExists(userlog);
+            }
+        }
+        call.step("The log of the module %s was deleted".formatted(name));
+    }
+
+    private void cleanResources(ModuleHome module, Call call) throws IOException {
+        Path file = module.resources();
+        if (Files.exists(file)) {
+            if (!Cleanup.RESOURCES.empty(file)) {
+                Cleanup.RESOURCES.replace(file);
+            }
+            List<Assignment> kept = settings(file);
+            try (var store = new ResourceStore(file)) {
+                store.clear();
+                kept.forEach(store::put);
+            }
+        }
+        call.step("The resources of the module %s were reset".formatted(module.name()));
+    }
+
+    /** These resources show switches and the replication state, which stay as they are. */
+    private static List<Assignment> settings(Path file) throws IOException {
+        try {
+            return ResourceStore.current(file).stream()
+                    .filter(each -> each.name().matches("usersetting\\..*|rfs\\.uptodate"))
+                    .toList();
+        } catch (SQLException e) {
+            throw new IOException(file + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    private void deleteExpired(Call call) throws IOException, CommandFailed {
+        String name = call.find(Common.OPTIONAL_MODULE);
+        if (name == null) {
+            Cleanup.COMMAND_LOG.deleteExpired(home.nodeLog());
+        } else {
+            ModuleHome module = modules.required(name);
+            Cleanup.MODULE_LOG.deleteExpired(module.log());
+            Cleanup.RESOURCES.deleteExpired(module.resources());
+        }
+    }
+}
