@@ -10,6 +10,7 @@ module safekit.core {
     // Only for the tests, which compare our XML reader with another one.
     requires static java.xml;
 
+    exports safekit.core.anonymize;
     exports safekit.core.balance;
     exports safekit.core.base;
     exports safekit.core.bytes;
