@@ -8557,6 +8557,8 @@ components:
           type: string
         time:
           type: string
+        label:
+          type: string
       required:
       - name
       - value

@@ -53,8 +53,14 @@ public record StateReport(
      * A resource of a module.
      *
      * @param time of its last assignment, in ISO 8601; null if it was never assigned
+     * @param label what it means, in English; null if SafeKit does not know the resource
      */
-    public record Resource(String name, String value, @Nullable String time) {}
+    public record Resource(
+            String name, String value, @Nullable String time, @Nullable String label) {
+        public static Resource of(String name, String value, @Nullable String time) {
+            return new Resource(name, value, time, ResourceLabels.of(name));
+        }
+    }
 
     @Override
     public void print(Printer out) {

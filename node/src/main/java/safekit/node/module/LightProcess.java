@@ -85,6 +85,9 @@ final class LightProcess implements ModuleProcess {
         if (traffic != null) {
             parts.missedOnlyIf(() -> !traffic.holdsBack());
         }
+        if (first != null) {
+            parts.showEncryption(first.conversation().key() != null);
+        }
         edge = new LightEdge(parts, loop, config, traffic, reboot);
         long id = first == null ? 0 : first.conversation().identity().cluster();
         ClusterConfig used = first == null ? null : ActiveCluster.read(home.home()).config();
@@ -214,6 +217,7 @@ final class LightProcess implements ModuleProcess {
 
         private void move(FarmSetup next, ClusterConfig config) throws IOException {
             Objects.requireNonNull(traffic).move(next);
+            parts.showEncryption(next.conversation().key() != null);
             used = config;
             moves++;
         }

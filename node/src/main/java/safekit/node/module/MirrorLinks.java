@@ -67,6 +67,7 @@ final class MirrorLinks implements ClusterMove.Module {
         if (!heartbeats.anyOpen()) {
             throw new IOException("no heartbeat can use its local address: " + setup.routes());
         }
+        parts.showEncryption(setup.key() != null);
     }
 
     void close() {
@@ -128,6 +129,7 @@ final class MirrorLinks implements ClusterMove.Module {
                 parts.board().remove("heartbeat." + ident);
             }
         }
+        parts.showEncryption(next.key() != null);
         setup = next;
     }
 

@@ -27,6 +27,7 @@ import safekit.node.module.report.Journal;
 import safekit.node.module.report.ResourceBoard;
 import safekit.node.problem.ProblemBoard;
 import safekit.node.script.Scripts;
+import safekit.node.setup.ModuleKey;
 import safekit.node.store.KeptLoopCounter;
 import safekit.node.store.MaintenanceFiles;
 import safekit.node.store.ResourceStore;
@@ -119,6 +120,11 @@ final class ModuleParts {
         }
         loop.post(processes::declare);
         LoopGate.Passed _ = maxLoop.pass(start.order());
+    }
+
+    /** Shows whether the traffic between the module's nodes is encrypted. */
+    void showEncryption(boolean on) {
+        loop.post(() -> board.set(ModuleKey.RESOURCE, on ? "on" : "off", "safekit"));
     }
 
     /** Ends checkers, monitored processes and scripts. */

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 import safekit.core.wire.ClusterKey;
+import safekit.node.cluster.ClusterFiles;
 import safekit.node.home.ModuleHome;
 
 /**
@@ -14,7 +15,20 @@ import safekit.node.home.ModuleHome;
  * safekit config} on.
  */
 public final class ModuleKey {
+    /** The resource that is on if a mirror's or farm's traffic between nodes is encrypted. */
+    public static final String RESOURCE = "usersetting.encryption";
+
     private ModuleKey() {}
+
+    /** Whether the module would encrypt its traffic if it started now. */
+    public static boolean encrypts(ModuleHome home) throws IOException {
+        ClusterFiles.Applied cluster = new ClusterFiles(home.home().cluster()).readApplied();
+        return Files.exists(file(home)) || (cluster != null && cluster.key().bytes() != null);
+    }
+
+    private static Path file(ModuleHome home) {
+        return home.userConf().resolve("modulekey.dat");
+    }
 
     /**
      * The key by which all messages of the module are encrypted: its own, else that of the cluster;
@@ -22,7 +36,7 @@ public final class ModuleKey {
      */
     static @Nullable ClusterKey of(ModuleHome home, @Nullable ClusterKey cluster)
             throws IOException {
-        Path file = home.userConf().resolve("modulekey.dat");
+        Path file = file(home);
         return Files.exists(file) ? read(file) : cluster;
     }
 

@@ -3,6 +3,7 @@ package safekit.node.systemd;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import safekit.core.message.Level;
 import safekit.core.message.LogLine;
 import safekit.core.message.Message;
 import safekit.linux.net.LocalDatagram;
@@ -15,6 +16,10 @@ import safekit.linux.sys.CallFailed;
  */
 public final class SystemJournal {
     private static final String STATE_BEFORE = "Local state ";
+
+    // Priorities of syslog.
+    private static final String WARNING = "4";
+    private static final String INFO = "6";
 
     private final String socket;
     private final String module;
@@ -55,27 +60,24 @@ public final class SystemJournal {
     /** One entry in the journal's own protocol: a field a line. */
     private String entry(LogLine line, long cause) {
         var entry = new StringBuilder();
-        field(entry, "MESSAGE", module + ": " + line.text());
-        field(entry, "PRIORITY", priority(line));
+        field(entry, "MESSAGE", module + " | " + line.origin() + " | " + line.text());
+        field(entry, "PRIORITY", line.level() == Level.C ? WARNING : INFO);
         field(entry, "SYSLOG_IDENTIFIER", "safekit");
+        field(entry, "SYSLOG_PID", Long.toString(ProcessHandle.current().pid()));
         field(entry, "SAFEKIT_MODULE", module);
         field(entry, "SAFEKIT_STATE", state);
         field(entry, "SAFEKIT_CAUSE", cause == 0 ? "" : Long.toString(cause));
         return entry.toString();
     }
 
+    /** A line break would begin another field, and journalctl hides text with other controls. */
     private static void field(StringBuilder entry, String name, String value) {
         if (!value.isEmpty()) {
-            entry.append(name).append('=').append(value.replace('\n', ' ')).append('\n');
+            entry.append(name).append('=');
+            for (int i = 0; i < value.length(); i++) {
+                entry.append(Character.isISOControl(value.charAt(i)) ? ' ' : value.charAt(i));
+            }
+            entry.append('\n');
         }
-    }
-
-    /** The numbers of syslog: 4 is a warning, 5 a notice, 6 information. */
-    private static String priority(LogLine line) {
-        return switch (line.level()) {
-            case C -> "4";
-            case E, U -> "5";
-            default -> "6";
-        };
     }
 }

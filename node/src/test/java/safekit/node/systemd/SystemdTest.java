@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.core.message.Level;
 import safekit.core.message.LogLine;
@@ -19,27 +20,43 @@ class SystemdTest {
     void the_journal_gets_the_lines_of_the_log_with_module_state_and_cause() throws IOException {
         try (var journald = new Receiver(directory.resolve("journal"))) {
             var journal = new SystemJournal(journald.path(), "db");
-            journal.write(new LogLine(Level.U, "heart", 0, "Action start\ncalled by root"), 17);
+            journal.write(new LogLine(Level.C, "errd", 0, "failed\r\nPRIORITY=0"), 17);
             journal.write(new LogLine(Level.W, "heart", 0, "only in the log"), 17);
             journal.write(Message.LOCAL_STATE.line("ALONE Ready"), 0);
             assertThat(journald.next())
                     .isEqualTo(
                             """
-                            MESSAGE=db: Action start called by root
-                            PRIORITY=5
+                            MESSAGE=db | errd | failed  PRIORITY=0
+                            PRIORITY=4
                             SYSLOG_IDENTIFIER=safekit
+                            SYSLOG_PID=%d
                             SAFEKIT_MODULE=db
                             SAFEKIT_CAUSE=17
-                            """);
+                            """,
+                            ProcessHandle.current().pid());
             assertThat(journald.next())
                     .isEqualTo(
                             """
-                            MESSAGE=db: Local state ALONE Ready
-                            PRIORITY=5
+                            MESSAGE=db | heart | Local state ALONE Ready
+                            PRIORITY=6
                             SYSLOG_IDENTIFIER=safekit
+                            SYSLOG_PID=%d
                             SAFEKIT_MODULE=db
                             SAFEKIT_STATE=ALONE Ready
-                            """);
+                            """,
+                            ProcessHandle.current().pid());
+        }
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void a_journal_that_does_not_read_loses_lines_instead_of_blocking() throws IOException {
+        try (var journald = new Receiver(directory.resolve("journal"))) {
+            var journal = new SystemJournal(journald.path(), "db");
+            for (int number = 0; number < 5000; number++) {
+                journal.write(new LogLine(Level.E, "heart", 0, "line " + number), 0);
+            }
+            assertThat(journald.next()).startsWith("MESSAGE=db | heart | line 0\n");
         }
     }
 

@@ -30,7 +30,7 @@ final class ResourceTable {
                                 + table.substring(at).strip());
             }
             resources.add(
-                    new StateReport.Resource(
+                    StateReport.Resource.of(
                             row.group(1).stripTrailing(),
                             row.group(2).stripTrailing(),
                             time(row.group(3))));

@@ -25,6 +25,7 @@ import safekit.node.admin.supervision.ModuleStates;
 import safekit.node.admin.supervision.Supervisor;
 import safekit.node.admin.warden.Records;
 import safekit.node.home.ModuleHome;
+import safekit.node.setup.ModuleKey;
 
 /**
  * Shows module states, and shows and sets resources.
@@ -123,14 +124,16 @@ public record StateHandlers(
             current.put(
                     "usersetting.failover", supervisor.settings().failover(module) ? "on" : "off");
         }
+        if (config != null && config.mode() != Mode.LIGHT) {
+            current.put(ModuleKey.RESOURCE, ModuleKey.encrypts(module) ? "on" : "off");
+        }
         Map<String, StateReport.Resource> all = new LinkedHashMap<>();
-        current.forEach(
-                (name, value) -> all.put(name, new StateReport.Resource(name, value, null)));
+        current.forEach((name, value) -> all.put(name, StateReport.Resource.of(name, value, null)));
         for (Records.Resource each : records.resources(module.name())) {
             String value = current.getOrDefault(each.name(), each.value());
             all.put(
                     each.name(),
-                    new StateReport.Resource(each.name(), value, ResourceTable.time(each.date())));
+                    StateReport.Resource.of(each.name(), value, ResourceTable.time(each.date())));
         }
         return List.copyOf(all.values());
     }
