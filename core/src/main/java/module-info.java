@@ -42,6 +42,7 @@ module safekit.core {
     exports safekit.core.quarantine;
     exports safekit.core.replication;
     exports safekit.core.script;
+    exports safekit.core.snmp;
     exports safekit.core.status;
     exports safekit.core.upgrade;
     exports safekit.core.volume;

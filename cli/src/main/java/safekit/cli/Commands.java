@@ -13,7 +13,7 @@ import safekit.core.config.Spelling;
 final class Commands {
     /** Commands of SafeKit 8 that this version lacks. They get a message of their own. */
     private static final List<String> UNAVAILABLE =
-            List.of("notification", "safeagent", "logsave", "dump", "snapshot");
+            List.of("notification", "logsave", "dump", "snapshot");
 
     private static final int MAX_NAME_WORDS = 3;
 
@@ -55,6 +55,17 @@ final class Commands {
             throw unknown(arguments);
         }
         return found;
+    }
+
+    /** The command that the arguments name, if it controls SafeKit 8's SNMP agent for Windows. */
+    static @Nullable String snmpAgentCommand(List<String> arguments) {
+        if (arguments.indexOf("safeagent") == 0) {
+            return "safeagent";
+        }
+        boolean boot = arguments.size() > 1 && arguments.getFirst().equals("boot");
+        return boot && arguments.get(1).matches("snmp(on|off|status)")
+                ? "boot " + arguments.get(1)
+                : null;
     }
 
     static List<String> nameWords(Operation<?> command) {

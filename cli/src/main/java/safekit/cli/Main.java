@@ -126,6 +126,11 @@ public final class Main {
             throws UsageError, Client.NotRunning, IOException, InterruptedException {
         Path socket = var.resolve("safeadmin.sock");
         List<String> command = OnNodes.command(arguments);
+        String obsolete = Commands.snmpAgentCommand(command);
+        if (obsolete != null) {
+            System.err.print(useSnmpd(obsolete, safe));
+            return FAILURE;
+        }
         String unavailable = Commands.unavailable(command);
         if (unavailable != null) {
             System.err.println("Error: " + unavailable + " is not available in this version");
@@ -170,6 +175,16 @@ public final class Main {
                     .run(socket, request(operation, words));
         }
         return ask(socket, operation, words, json);
+    }
+
+    private static String useSnmpd(String command, Path safe) {
+        return """
+            Error: %s is obsolete on Linux, where the system's snmpd is the SNMP agent.
+            Add this line to /etc/snmp/snmpd.conf, include that OID in a view, and restart snmpd:
+                pass_persist .1.3.6.1.4.1.107.175.10 %s/snmp/bin/snmpsafekit
+            Use systemctl to start, stop or enable snmpd. See the manual's page snmp.md.
+            """
+                .formatted(command, safe);
     }
 
     private static int ask(Path socket, Operation<?> operation, List<String> words, boolean json)

@@ -102,6 +102,18 @@ class CommandLineTest {
     }
 
     @Test
+    void the_commands_of_the_windows_snmp_agent_point_to_snmpd()
+            throws IOException, InterruptedException {
+        Result agent = safekit("safeagent", "start");
+        assertThat(agent.code()).isEqualTo(1);
+        assertThat(agent.err())
+                .startsWith("Error: safeagent is obsolete on Linux")
+                .contains(".1.3.6.1.4.1.107.175.10 /opt/safekit/snmp/bin/snmpsafekit");
+        assertThat(safekit("boot", "snmpstatus").err())
+                .startsWith("Error: boot snmpstatus is obsolete on Linux");
+    }
+
+    @Test
     void what_is_misspelt_or_missing_is_named() throws IOException, InterruptedException {
         assertThat(safekit("stat").err())
                 .isEqualTo("Error: there is no command 'stat'; did you mean 'status', 'state'?\n");

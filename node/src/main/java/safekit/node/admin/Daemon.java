@@ -39,6 +39,7 @@ import safekit.node.admin.link.NodeQuery;
 import safekit.node.admin.maintenance.MaintenanceKeeper;
 import safekit.node.admin.operation.Dispatcher;
 import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.snmp.SnmpExport;
 import safekit.node.admin.supervision.BootMark;
 import safekit.node.admin.supervision.BootStarts;
 import safekit.node.admin.supervision.ClusterSight;
@@ -105,6 +106,7 @@ final class Daemon implements AutoCloseable {
     private final HealthParts health;
     private final EventParts events;
     private final WebParts web;
+    private final SnmpExport snmp;
     private final BootMark bootMark;
     private final BootStarts bootStarts;
     private final VolumeWatch volumes;
@@ -212,6 +214,7 @@ final class Daemon implements AutoCloseable {
                 new ModuleProbe(supervisor.questions(), conditions, supervisor.settings().sight());
         this.health = new HealthParts(home, cluster, members, probe, handlers, here);
         this.web = new WebParts(services, members, handlers, dispatcher, events.bus());
+        this.snmp = new SnmpExport(home, events.bus(), supervisor.settings().sight(), dispatcher);
         register(services, parts.records());
     }
 
@@ -256,6 +259,7 @@ final class Daemon implements AutoCloseable {
         problems.addSource("the data volumes", volumes);
         topology.recover();
         health.start(problems);
+        snmp.start();
         web.start(problems);
         return LocalServer.open(home.controlSocket(), dispatcher.entry(Caller.Origin.LOCAL));
     }
@@ -437,6 +441,7 @@ final class Daemon implements AutoCloseable {
         later.shutdownNow();
         web.close();
         supervisor.close();
+        snmp.close();
         maintenance.close();
         problems.close();
         events.close();

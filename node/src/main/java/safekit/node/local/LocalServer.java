@@ -37,12 +37,18 @@ public final class LocalServer implements AutoCloseable {
      * on this path.
      */
     public static LocalServer open(Path socket, Answer.Handler handler) throws IOException {
+        return open(socket, "safekit", handler);
+    }
+
+    /** Like {@link #open(Path, Answer.Handler)}, for another group. */
+    public static LocalServer open(Path socket, String group, Answer.Handler handler)
+            throws IOException {
         if (Files.exists(socket) && answers(socket)) {
             throw new IOException("another process already listens on " + socket);
         }
         Files.createDirectories(FileTree.parent(socket));
         ServerSocketChannel listener = listen(socket);
-        SocketGroup.maintain(socket, "safekit", listener::isOpen);
+        SocketGroup.maintain(socket, group, listener::isOpen);
         return start(socket, listener, handler);
     }
 

@@ -147,6 +147,17 @@ public final class EventBus implements AutoCloseable {
         return later == null ? events : Stream.concat(events.stream(), later.stream()).toList();
     }
 
+    /** The last known state of a module on this node; null if it is not configured. */
+    public @Nullable String state(String module) {
+        List<Event> states =
+                buffer.current(
+                        event ->
+                                event.type() == Event.Type.STATE
+                                        && isLocal(event)
+                                        && module.equals(event.module()));
+        return states.isEmpty() ? null : states.getFirst().state();
+    }
+
     /** The last known resources of a module on this node, by name. */
     public Map<String, String> resources(String module) {
         var values = new TreeMap<String, String>();
