@@ -16,6 +16,8 @@ security:
 tags:
 - name: monitoring
   description: Monitoring and diagnosis
+- name: notification
+  description: Notifications
 - name: control
   description: Starting, stopping and switching over
 - name: maintenance
@@ -937,6 +939,421 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/NodeMetrics'
+        default:
+          $ref: '#/components/responses/Problem'
+  /notifications:
+    get:
+      operationId: getNotifications
+      tags:
+      - notification
+      summary: List the notification targets and their deliveries from each node
+      x-role: Admin
+      x-operation: notification status
+      x-command: safekit notification status
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/NotificationStatus'
+        default:
+          $ref: '#/components/responses/Problem'
+  /notifications/mail/{name}:
+    put:
+      operationId: putNotificationsMailByName
+      tags:
+      - notification
+      summary: Add or change a mail target on all nodes
+      description: A new target needs --host, --from and --to. For an existing target, options that are left out keep their values, and an empty value clears one.
+      x-role: Admin
+      x-operation: notification set mail
+      x-command: safekit notification set mail NAME
+      parameters:
+      - name: name
+        in: path
+        required: true
+        example: ops
+        description: The name of the target
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                host:
+                  type: string
+                  description: The mail server
+                port:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  description: By default 465 for smtps, 587 for STARTTLS with a login, else 25
+                protocol:
+                  type: string
+                  enum:
+                  - smtp+starttls
+                  - smtps
+                  - smtp
+                  description: STARTTLS (the default), TLS, or no encryption
+                sender:
+                  type: string
+                  description: The sender
+                recipients:
+                  type: array
+                  items:
+                    type: string
+                  description: The recipients, separated by commas
+                login:
+                  type: string
+                  description: The account on the mail server
+                password:
+                  type: string
+                  format: password
+                  description: Its password; - prompts for it, or reads it from standard input
+                ca:
+                  type: string
+                  contentEncoding: base64
+                  description: A PEM file with the CA to trust; empty for the default
+                events:
+                  type: array
+                  items:
+                    type: string
+                  description: 'What to send, separated by commas: failover, problem, critical, role, state or none'
+                modules:
+                  type: array
+                  items:
+                    type: string
+                  description: Send the events of only these modules
+                levels:
+                  type: array
+                  items:
+                    type: string
+                  description: Also send the log lines of these levels, such as E
+                keys:
+                  type: array
+                  items:
+                    type: string
+                  description: Also send the log lines with these message keys
+                delay:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  description: How long events that are not urgent are collected; by default 60 for mail and chat, otherwise 0
+                keepalive:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  description: Also send a message at this interval while all is well; 0 for none
+              additionalProperties: false
+            example: {}
+          application/octet-stream: {}
+        description: If the body is the file itself, put the rest in the query.
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Done'
+        default:
+          $ref: '#/components/responses/Problem'
+  /notifications/webhook/{name}:
+    put:
+      operationId: putNotificationsWebhookByName
+      tags:
+      - notification
+      summary: Add or change a webhook target on all nodes
+      description: A new target needs --url. For an existing target, options that are left out keep their values, and an empty value clears one.
+      x-role: Admin
+      x-operation: notification set webhook
+      x-command: safekit notification set webhook NAME
+      parameters:
+      - name: name
+        in: path
+        required: true
+        example: ops
+        description: The name of the target
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                url:
+                  type: string
+                  format: password
+                  description: Where to post; - prompts for it, or reads it from standard input
+                format:
+                  type: string
+                  enum:
+                  - json
+                  - slack
+                  - teams
+                  - ntfy
+                  - template
+                  description: The form of the body; json, the default, posts each event
+                template:
+                  type: string
+                  description: A body with the placeholders {{title}}, {{text}}, {{node}} and {{severity}}
+                secret:
+                  type: string
+                  format: password
+                  description: The key for Standard Webhooks signatures; - prompts for it
+                token:
+                  type: string
+                  format: password
+                  description: A bearer token for the Authorization header; - prompts for it
+                proxy:
+                  type: string
+                  description: An HTTP proxy
+                ca:
+                  type: string
+                  contentEncoding: base64
+                  description: A PEM file with the CA to trust; empty for the default
+                events:
+                  type: array
+                  items:
+                    type: string
+                  description: 'What to send, separated by commas: failover, problem, critical, role, state or none'
+                modules:
+                  type: array
+                  items:
+                    type: string
+                  description: Send the events of only these modules
+                levels:
+                  type: array
+                  items:
+                    type: string
+                  description: Also send the log lines of these levels, such as E
+                keys:
+                  type: array
+                  items:
+                    type: string
+                  description: Also send the log lines with these message keys
+                delay:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  description: How long events that are not urgent are collected; by default 60 for mail and chat, otherwise 0
+                keepalive:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  description: Also send a message at this interval while all is well; 0 for none
+              additionalProperties: false
+            example: {}
+          application/octet-stream: {}
+        description: If the body is the file itself, put the rest in the query.
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Done'
+        default:
+          $ref: '#/components/responses/Problem'
+  /notifications/program/{name}:
+    put:
+      operationId: putNotificationsProgramByName
+      tags:
+      - notification
+      summary: Add or change a program target on all nodes
+      description: The program runs as the user safekit-notify and reads each event as JSON from standard input. For an existing target, options that are left out keep their values, and an empty value clears one.
+      x-role: Admin
+      x-operation: notification set program
+      x-command: safekit notification set program NAME
+      parameters:
+      - name: name
+        in: path
+        required: true
+        example: ops
+        description: The name of the target
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                command:
+                  type: string
+                  description: The absolute path of the program, which must exist on all nodes
+                arguments:
+                  type: array
+                  items:
+                    type: string
+                  description: An argument of the program; repeat the option for more
+                events:
+                  type: array
+                  items:
+                    type: string
+                  description: 'What to send, separated by commas: failover, problem, critical, role, state or none'
+                modules:
+                  type: array
+                  items:
+                    type: string
+                  description: Send the events of only these modules
+                levels:
+                  type: array
+                  items:
+                    type: string
+                  description: Also send the log lines of these levels, such as E
+                keys:
+                  type: array
+                  items:
+                    type: string
+                  description: Also send the log lines with these message keys
+                delay:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  description: How long events that are not urgent are collected; by default 60 for mail and chat, otherwise 0
+                keepalive:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  description: Also send a message at this interval while all is well; 0 for none
+              additionalProperties: false
+            example: {}
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Done'
+        default:
+          $ref: '#/components/responses/Problem'
+  /notifications/targets/{name}:
+    delete:
+      operationId: deleteNotificationsTargetsByName
+      tags:
+      - notification
+      summary: Remove a notification target from all nodes
+      x-role: Admin
+      x-operation: notification remove
+      x-command: safekit notification remove NAME
+      parameters:
+      - name: name
+        in: path
+        required: true
+        example: ops
+        description: The name of the target
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Done'
+        default:
+          $ref: '#/components/responses/Problem'
+  /notifications/test:
+    post:
+      operationId: postNotificationsTest
+      tags:
+      - notification
+      summary: Send a test message from every node to one target, or to all
+      description: Exits with 1 if a message is not delivered.
+      x-role: Admin
+      x-operation: notification test
+      x-command: safekit notification test
+      parameters:
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                name:
+                  type: string
+                  description: The name of the target
+              additionalProperties: false
+            example: {}
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/TestReport'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /notifications/enable:
+    post:
+      operationId: postNotificationsEnable
+      tags:
+      - notification
+      summary: Enable notifications on all nodes
+      description: Adding the first target does this too.
+      x-role: Admin
+      x-operation: notification enable
+      x-command: safekit notification enable
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Done'
+        default:
+          $ref: '#/components/responses/Problem'
+  /notifications/disable:
+    post:
+      operationId: postNotificationsDisable
+      tags:
+      - notification
+      summary: Disable notifications on all nodes
+      description: The targets are kept. What happens while notifications are disabled is never sent.
+      x-role: Admin
+      x-operation: notification disable
+      x-command: safekit notification disable
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Done'
         default:
           $ref: '#/components/responses/Problem'
   /modules/{module}/actions/start:
@@ -7973,6 +8390,39 @@ components:
       - outcome
       - message
       - addresses
+    NotificationStatus:
+      type: object
+      properties:
+        enabled:
+          type: boolean
+        nodes:
+          type: array
+          items:
+            $ref: '#/components/schemas/NotificationStatusSender'
+        targets:
+          type: array
+          items:
+            $ref: '#/components/schemas/TargetInfo'
+      required:
+      - enabled
+      - nodes
+      - targets
+    NotificationStatusSender:
+      type: object
+      properties:
+        node:
+          type: string
+        state:
+          type: string
+          enum:
+          - RUNNING
+          - STOPPED
+          - UNKNOWN
+        error:
+          type: string
+      required:
+      - node
+      - state
     Ports:
       type: object
       properties:
@@ -8562,6 +9012,141 @@ components:
       required:
       - name
       - value
+    TargetInfo:
+      type: object
+      properties:
+        name:
+          type: string
+        source:
+          type: string
+          enum:
+          - CLUSTER
+          - FILE
+          - PLUGIN
+        events:
+          type: array
+          items:
+            type: string
+        modules:
+          type: array
+          items:
+            type: string
+        levels:
+          type: array
+          items:
+            type: string
+        keys:
+          type: array
+          items:
+            type: string
+        delay:
+          type: integer
+          format: int32
+        keepalive:
+          type: integer
+          format: int32
+        mail:
+          $ref: '#/components/schemas/TargetInfoMail'
+        webhook:
+          $ref: '#/components/schemas/TargetInfoWebhook'
+        program:
+          $ref: '#/components/schemas/TargetInfoProgram'
+        health:
+          type: array
+          items:
+            $ref: '#/components/schemas/TargetInfoHealth'
+      required:
+      - name
+      - source
+      - events
+      - modules
+      - levels
+      - keys
+      - delay
+      - keepalive
+      - health
+    TargetInfoHealth:
+      type: object
+      properties:
+        node:
+          type: string
+        pending:
+          type: integer
+          format: int32
+        lastSuccess:
+          type: string
+        failingSince:
+          type: string
+        error:
+          type: string
+      required:
+      - node
+      - pending
+    TargetInfoMail:
+      type: object
+      properties:
+        host:
+          type: string
+        port:
+          type: integer
+          format: int32
+        protocol:
+          type: string
+        sender:
+          type: string
+        recipients:
+          type: array
+          items:
+            type: string
+        login:
+          type: string
+        hasCa:
+          type: boolean
+      required:
+      - host
+      - port
+      - protocol
+      - sender
+      - recipients
+      - login
+      - hasCa
+    TargetInfoProgram:
+      type: object
+      properties:
+        command:
+          type: string
+        arguments:
+          type: array
+          items:
+            type: string
+      required:
+      - command
+      - arguments
+    TargetInfoWebhook:
+      type: object
+      properties:
+        origin:
+          type: string
+        format:
+          type: string
+        template:
+          type: string
+        proxy:
+          type: string
+        hasSecret:
+          type: boolean
+        hasToken:
+          type: boolean
+        hasCa:
+          type: boolean
+      required:
+      - origin
+      - format
+      - template
+      - proxy
+      - hasSecret
+      - hasToken
+      - hasCa
     TemplateList:
       type: object
       properties:
@@ -8589,6 +9174,27 @@ components:
       required:
       - name
       - backup
+    TestReport:
+      type: object
+      properties:
+        attempts:
+          type: array
+          items:
+            $ref: '#/components/schemas/TestReportAttempt'
+      required:
+      - attempts
+    TestReportAttempt:
+      type: object
+      properties:
+        node:
+          type: string
+        target:
+          type: string
+        error:
+          type: string
+      required:
+      - node
+      - target
     Timeline:
       type: object
       properties:

@@ -19,6 +19,7 @@ module safekit.api {
     exports safekit.api.data;
     exports safekit.api.job;
     exports safekit.api.monitoring;
+    exports safekit.api.notification;
     exports safekit.api.replication;
     exports safekit.api.event;
     exports safekit.api.web;

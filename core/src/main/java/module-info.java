@@ -39,6 +39,7 @@ module safekit.core {
     exports safekit.core.message;
     exports safekit.core.metrics;
     exports safekit.core.mirror;
+    exports safekit.core.notification;
     exports safekit.core.quarantine;
     exports safekit.core.replication;
     exports safekit.core.script;

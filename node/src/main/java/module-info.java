@@ -24,6 +24,8 @@ module safekit.node {
     exports safekit.node.home;
     exports safekit.node.store;
 
+    opens safekit.node.admin.notification to
+            tools.jackson.jr.ob;
     opens safekit.node.admin.web.account to
             tools.jackson.jr.ob;
 }

@@ -42,6 +42,7 @@ public record Operation<R extends Result>(
     /** The task under which the help and the manual list an operation. */
     public enum Group {
         MONITORING("Monitoring and diagnosis"),
+        NOTIFICATION("Notifications"),
         CONTROL("Starting, stopping and switching over"),
         MAINTENANCE("Maintenance and upgrades"),
         MODULES("Installing and configuring modules"),

@@ -13,7 +13,7 @@ import safekit.core.config.Spelling;
 final class Commands {
     /** Commands of SafeKit 8 that this version lacks. They get a message of their own. */
     private static final List<String> UNAVAILABLE =
-            List.of("notification", "logsave", "dump", "snapshot");
+            List.of("logsave", "dump", "snapshot");
 
     private static final int MAX_NAME_WORDS = 3;
 

@@ -153,6 +153,7 @@ public final class Main {
         if (password != null) {
             words.add(password.key() + "=" + secrets.ask(password, Terminal.isInput(), System.in));
         }
+        secrets.askForDashes(words, Terminal.isInput(), System.in);
         words.add("text=" + secrets.mask(arguments));
         words.add("pid=" + ProcessHandle.current().pid());
         boolean json = words.contains("output=json");

@@ -119,6 +119,40 @@ final class Secrets {
         return password;
     }
 
+    /**
+     * Replaces each secret that was given as {@code -}, and so kept out of the process list and the
+     * shell's history. Without a terminal each is a line of standard input, in the order of the
+     * help.
+     */
+    @SuppressWarnings("SystemConsoleNull") // Since Java 25 it is null again without a terminal.
+    void askForDashes(List<String> words, boolean fromTerminal, InputStream in)
+            throws UsageError, IOException {
+        BufferedReader lines = null;
+        for (Parameter<?> each : options) {
+            int at = words.indexOf(each.key() + "=-");
+            if (at < 0) {
+                continue;
+            }
+            String value;
+            if (fromTerminal) {
+                Console console = System.console();
+                char[] typed = console == null ? null : console.readPassword(each.label() + ": ");
+                value = typed == null ? null : new String(typed);
+            } else {
+                if (lines == null) {
+                    lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
+                }
+                value = lines.readLine();
+            }
+            if (value == null || value.isEmpty()) {
+                throw new UsageError(
+                        "%s - got no value: type it at the prompt, without redirecting the output, or pass it on standard input"
+                                .formatted(each.option()));
+            }
+            words.set(at, each.key() + "=" + value.replaceFirst("^\uFEFF", ""));
+        }
+    }
+
     private String nonEmpty(Parameter<?> secret, String password) throws UsageError {
         if (password.isEmpty()) {
             throw new UsageError(

@@ -154,7 +154,7 @@ class CommandsPageTest {
     @Test
     void what_is_called_missing_is_missing() throws IOException {
         assertThat(rows("coming-from-safekit-8.md", "not available").flatMap(row -> codes(row[0])))
-                .contains("snapshot", "notification")
+                .contains("snapshot")
                 .allSatisfy(each -> assertThat(Commands.unavailable(words(each))).isEqualTo(each));
     }
 

@@ -15,6 +15,7 @@ public final class Catalog {
         add(MonitoringOperations.SUBJECT);
         add(EventOperations.SUBJECT);
         add(MetricsOperations.SUBJECT);
+        add(NotificationOperations.SUBJECT);
         add(ControlOperations.SUBJECT);
         add(JobOperations.SUBJECT);
         add(MaintenanceOperations.SUBJECT);

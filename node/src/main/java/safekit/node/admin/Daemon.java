@@ -37,6 +37,7 @@ import safekit.node.admin.link.LinkListener;
 import safekit.node.admin.link.NodeForwarder;
 import safekit.node.admin.link.NodeQuery;
 import safekit.node.admin.maintenance.MaintenanceKeeper;
+import safekit.node.admin.notification.Notifications;
 import safekit.node.admin.operation.Dispatcher;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.snmp.SnmpExport;
@@ -107,6 +108,7 @@ final class Daemon implements AutoCloseable {
     private final EventParts events;
     private final WebParts web;
     private final SnmpExport snmp;
+    private final Notifications notifications;
     private final BootMark bootMark;
     private final BootStarts bootStarts;
     private final VolumeWatch volumes;
@@ -215,6 +217,7 @@ final class Daemon implements AutoCloseable {
         this.health = new HealthParts(home, cluster, members, probe, handlers, here);
         this.web = new WebParts(services, members, handlers, dispatcher, events.bus());
         this.snmp = new SnmpExport(home, events.bus(), supervisor.settings().sight(), dispatcher);
+        this.notifications = new Notifications(home, cluster, web.entries());
         register(services, parts.records());
     }
 
@@ -232,6 +235,7 @@ final class Daemon implements AutoCloseable {
                 listener,
                 new FirstModule(home, cluster, topology, here, configParts.delivery()));
         events.register(handlers, modules, cluster, services.nodes(), query);
+        notifications.register(handlers, query, shared::lastKnownStatus);
         new JobHandlers(jobs).register(handlers);
         handlers.requireComplete();
     }
@@ -261,6 +265,7 @@ final class Daemon implements AutoCloseable {
         health.start(problems);
         snmp.start();
         web.start(problems);
+        notifications.start(problems);
         return LocalServer.open(home.controlSocket(), dispatcher.entry(Caller.Origin.LOCAL));
     }
 
@@ -439,6 +444,7 @@ final class Daemon implements AutoCloseable {
     @Override
     public void close() {
         later.shutdownNow();
+        notifications.close();
         web.close();
         supervisor.close();
         snmp.close();

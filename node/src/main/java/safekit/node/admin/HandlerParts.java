@@ -1,5 +1,8 @@
 package safekit.node.admin;
 
+import java.io.IOException;
+import safekit.api.CommandFailed;
+import safekit.core.status.StatusReport;
 import safekit.node.admin.configure.Services;
 import safekit.node.admin.event.EventBus;
 import safekit.node.admin.handler.cluster.ClusterHandlers;
@@ -96,6 +99,14 @@ record HandlerParts(
         ClusterSight processes = services.supervisor().settings().sight();
         new MetricsHandlers(status(), processes, events, health.monitor(), drain)
                 .register(handlers);
+    }
+
+    /**
+     * The status from what safeadmin has already received, so that nothing that hangs delays it.
+     */
+    StatusReport lastKnownStatus() throws IOException, CommandFailed {
+        ClusterSight processes = services.supervisor().settings().sight();
+        return status().lastKnown(local.asMember("", processes.conditions()));
     }
 
     private StatusHandlers status() {

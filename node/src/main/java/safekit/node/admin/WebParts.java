@@ -74,6 +74,10 @@ final class WebParts implements AutoCloseable {
         service.start(board);
     }
 
+    SharedEntries entries() {
+        return entries;
+    }
+
     WebSettings settings() {
         return settings.current();
     }

@@ -13,6 +13,7 @@ final class Examples {
                     Map.entry("template", "generic/mirror.safe"),
                     Map.entry("user name", "alice"),
                     Map.entry("apikey name", "prometheus"),
+                    Map.entry("notification name", "ops"),
                     Map.entry("name", "nginx"),
                     Map.entry("resource", "custom.queue"),
                     Map.entry("value", "up"),

@@ -88,6 +88,14 @@ public final class Routes {
             POST   /apikey/{role}/{name}                  | apikey create
             POST   /apikey/push/{name}                    | apikey push
             DELETE /apikey/{name}                         | apikey delete
+            GET    /notifications                         | notification status
+            PUT    /notifications/mail/{name}             | notification set mail
+            PUT    /notifications/webhook/{name}          | notification set webhook
+            PUT    /notifications/program/{name}          | notification set program
+            DELETE /notifications/targets/{name}          | notification remove
+            POST   /notifications/test                    | notification test
+            POST   /notifications/enable                  | notification enable
+            POST   /notifications/disable                 | notification disable
             GET    /users                                 | user list
             POST   /users                                 | user add
             DELETE /users/{name}                          | user remove

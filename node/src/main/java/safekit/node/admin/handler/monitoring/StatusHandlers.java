@@ -70,7 +70,7 @@ public record StatusHandlers(
      *
      * @param own this node, under any name
      */
-    StatusReport lastKnown(Member own) throws IOException, CommandFailed {
+    public StatusReport lastKnown(Member own) throws IOException, CommandFailed {
         Cluster applied = cluster.current();
         if (applied == null) {
             return Judgement.withoutCluster(cluster.isEdited());

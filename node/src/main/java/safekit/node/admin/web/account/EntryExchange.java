@@ -88,14 +88,20 @@ final class EntryExchange implements AutoCloseable {
         return EntryStore.encode(store.state());
     }
 
-    void distribute(Reporter reporter) throws IOException {
+    /** Returns the reason for each node that has not got the entries. */
+    Map<String, String> exchangeWithAll() throws IOException {
         Members members = peers.members();
-        SharedState before = store.state();
         Map<String, String> failures = exchangeWith(members.others(), members);
         // The first nodes lack what the later ones have answered.
         List<String> reached =
                 members.others().stream().filter(node -> !failures.containsKey(node)).toList();
         failures.putAll(exchangeWith(differing(reached), members));
+        return failures;
+    }
+
+    void distribute(Reporter reporter) throws IOException {
+        SharedState before = store.state();
+        Map<String, String> failures = exchangeWithAll();
         failures.forEach(
                 (node, reason) ->
                         reporter.warn(

@@ -70,6 +70,18 @@ public final class SharedEntries implements AutoCloseable {
         exchange.distribute(reporter);
     }
 
+    /**
+     * Exchanges the entries with all nodes now. Returns the reason for each that is not reached.
+     */
+    public Map<String, String> exchangeWithAll() throws IOException {
+        return exchange.exchangeWithAll();
+    }
+
+    /** All entries. Unlike {@link #get}, this fails while the stored entries are unreadable. */
+    public Map<String, String> all() throws IOException {
+        return store.state().values();
+    }
+
     /** Adds what is run after each change, on the thread that made it and without a lock. */
     public void addListener(Runnable listener) {
         listeners.add(listener);

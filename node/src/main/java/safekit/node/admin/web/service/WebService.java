@@ -17,8 +17,9 @@ import safekit.api.web.WebSettings;
 import safekit.api.web.WebSettings.Transport;
 import safekit.core.status.Matter;
 import safekit.core.status.ReportedProblem;
+import safekit.node.admin.service.ServiceControl;
+import safekit.node.admin.service.ServiceControl.State;
 import safekit.node.admin.supervision.BootMark;
-import safekit.node.admin.web.service.ServiceControl.State;
 import safekit.node.admin.web.service.WebPresence.Announcement;
 import safekit.node.disk.DurableFile;
 import safekit.node.home.Home;
@@ -64,10 +65,20 @@ public final class WebService implements AutoCloseable {
     public WebService(Home home, WebSettingsSource source, WebPresence presence) {
         this.source = source;
         this.presence = presence;
-        control = ServiceControl.of(home);
-        Path directory = ServiceControl.stateDirectory(home);
+        control = control(home);
+        Path directory = stateDirectory(home);
         configured = directory.resolve("configured");
         stopped = new BootMark(directory.resolve("stopped"));
+    }
+
+    static ServiceControl control(Home home) {
+        return ServiceControl.of(
+                home, "safewebserver", stateDirectory(home), home.var().resolve("httpd.log"));
+    }
+
+    /** The directory of the files that record this node's state of the service. */
+    static Path stateDirectory(Home home) {
+        return home.var().resolve("webservice");
     }
 
     /** Begins to watch the service. */

@@ -20,6 +20,7 @@ import safekit.api.CommandFailed;
 import safekit.api.web.WebServiceStatus.State;
 import safekit.api.web.WebSettings.Transport;
 import safekit.linux.process.ProcessIdentity;
+import safekit.node.admin.service.ServiceControl;
 import safekit.node.admin.web.account.Accounts;
 import safekit.node.admin.web.account.SharedEntries;
 import safekit.node.admin.web.certificate.Certificates;
@@ -76,7 +77,7 @@ class WebServiceTest {
     }
 
     private Path file(String name) {
-        return ServiceControl.stateDirectory(home).resolve(name);
+        return WebService.stateDirectory(home).resolve(name);
     }
 
     private ProcessIdentity process() throws Exception {
@@ -158,7 +159,7 @@ class WebServiceTest {
 
     @Test
     void a_stop_lasts_until_the_next_boot_and_weboff_beyond() throws Exception {
-        new ChildProcess(home).stop();
+        WebService.control(home).stop();
         assertThat(stateInNextSafeadmin()).isEqualTo(ServiceControl.State.STOPPED);
         reboot();
         assertThat(stateInNextSafeadmin()).isEqualTo(ServiceControl.State.RUNNING);
@@ -176,7 +177,7 @@ class WebServiceTest {
     }
 
     private ServiceControl.State stateInNextSafeadmin() throws IOException {
-        var control = new ChildProcess(home);
+        var control = WebService.control(home);
         control.supervise();
         return control.state();
     }

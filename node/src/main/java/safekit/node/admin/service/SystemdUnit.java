@@ -1,4 +1,4 @@
-package safekit.node.admin.web.service;
+package safekit.node.admin.service;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -7,12 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The web service as a unit of systemd, which starts it at boot and restarts it after a crash.
+ * A service as a unit of systemd, which starts it at boot and restarts it after a crash.
  *
  * @param systemctl the program to run
  */
-record SystemdUnit(String systemctl) implements ServiceControl {
-    static final String NAME = "safewebserver.service";
+record SystemdUnit(String systemctl, String name) implements ServiceControl {
     private static final String TIMEOUT_SECONDS = "60";
 
     @Override
@@ -50,29 +49,29 @@ record SystemdUnit(String systemctl) implements ServiceControl {
 
     @Override
     public String logCommand() {
-        return "journalctl -u safewebserver -n 30";
+        return "journalctl -u %s -n 30".formatted(name);
     }
 
     /** The last line, because warnings may precede it. */
-    private String property(String name) throws IOException {
-        String output = run("show", "--value", "--property=" + name);
+    private String property(String key) throws IOException {
+        String output = run("show", "--value", "--property=" + key);
         return output.substring(output.lastIndexOf('\n') + 1);
     }
 
     private String run(String... arguments) throws IOException {
         var command = new ArrayList<>(List.of("timeout", TIMEOUT_SECONDS, systemctl));
         command.addAll(List.of(arguments));
-        command.add(NAME);
+        command.add(name + ".service");
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         process.getOutputStream().close();
         try (var stream = process.getInputStream()) {
             String output = new String(stream.readAllBytes(), StandardCharsets.UTF_8).strip();
             if (process.waitFor() != 0) {
                 throw new IOException(
-                        "systemctl %s %s failed: %s"
+                        "systemctl %s %s.service failed: %s"
                                 .formatted(
                                         arguments[0],
-                                        NAME,
+                                        name,
                                         output.isEmpty() ? "systemd does not answer" : output));
             }
             return output;

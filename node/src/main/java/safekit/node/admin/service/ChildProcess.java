@@ -1,4 +1,4 @@
-package safekit.node.admin.web.service;
+package safekit.node.admin.service;
 
 import java.io.File;
 import java.io.IOException;
@@ -17,8 +17,8 @@ import safekit.node.disk.PrivateFile;
 import safekit.node.home.Home;
 
 /**
- * The web service in an installation without systemd. safeadmin starts it, restarts it after a
- * crash, and ends it when it ends itself. After a crash of safeadmin, the next one adopts it.
+ * A service in an installation without systemd. safeadmin starts it, restarts it after a crash, and
+ * ends it when it ends itself. After a crash of safeadmin, the next one adopts it.
  */
 final class ChildProcess implements ServiceControl {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
@@ -30,6 +30,7 @@ final class ChildProcess implements ServiceControl {
     private static final long MAX_LOG_BYTES = 10 << 20;
 
     private final Home home;
+    private final String name;
     private final Path log;
     private final Path identityFile;
     private final Path bootOff;
@@ -42,10 +43,10 @@ final class ChildProcess implements ServiceControl {
 
     private long nextRestart = System.nanoTime();
 
-    ChildProcess(Home home) {
+    ChildProcess(Home home, String name, Path directory, Path log) {
         this.home = home;
-        Path directory = ServiceControl.stateDirectory(home);
-        log = home.var().resolve("httpd.log");
+        this.name = name;
+        this.log = log;
         identityFile = directory.resolve("process");
         bootOff = directory.resolve("weboff");
         started = new BootMark(directory.resolve("started"));
@@ -77,7 +78,7 @@ final class ChildProcess implements ServiceControl {
     private void launch() throws IOException {
         nextRestart = System.nanoTime() + RESTART_INTERVAL.toNanos();
         PrivateFile.ensure(log);
-        var builder = new ProcessBuilder("setsid", home.bin().resolve("safewebserver").toString());
+        var builder = new ProcessBuilder("setsid", home.bin().resolve(name).toString());
         builder.environment().put("SAFEVAR", home.var().toString());
         builder.environment().remove("JOURNAL_STREAM");
         Process process =
@@ -107,8 +108,7 @@ final class ChildProcess implements ServiceControl {
     public void release() throws IOException {
         ProcessIdentity identity = ProcessIdentity.read(identityFile);
         if (identity != null && !end(identity, Signals.TERMINATE) && !end(identity, Signals.KILL)) {
-            throw new IOException(
-                    "the web service (process %s) does not end".formatted(identity.id()));
+            throw new IOException("%s (process %s) does not end".formatted(name, identity.id()));
         }
     }
 

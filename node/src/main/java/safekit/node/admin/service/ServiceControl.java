@@ -1,4 +1,4 @@
-package safekit.node.admin.web.service;
+package safekit.node.admin.service;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import safekit.node.home.Home;
 import safekit.node.systemd.ServiceManager;
 
-/** Starts and stops the process of the web service. The caller serializes all changes. */
-interface ServiceControl {
+/** Starts and stops the process of a service. The caller serializes all changes. */
+public interface ServiceControl {
     /** The state of the process. */
     enum State {
         RUNNING,
@@ -16,18 +16,21 @@ interface ServiceControl {
         STOPPED
     }
 
-    /** Uses systemd if safeadmin runs as the unit of the package. */
-    static ServiceControl of(Home home) {
+    /**
+     * Uses systemd if safeadmin runs as the unit of the package.
+     *
+     * @param name of the program in SAFEBIN, and of its unit
+     * @param directory without systemd, where the state of the service is recorded
+     * @param log without systemd, where its output goes
+     */
+    static ServiceControl of(Home home, String name, Path directory, Path log) {
         boolean packaged =
                 ServiceManager.ofThisProcess().isThere()
                         && home.equals(Home.of(Path.of("/opt/safekit"), ""))
-                        && Files.exists(Path.of("/usr/lib/systemd/system", SystemdUnit.NAME));
-        return packaged ? new SystemdUnit("systemctl") : new ChildProcess(home);
-    }
-
-    /** The directory of the files that record this node's state of the service. */
-    static Path stateDirectory(Home home) {
-        return home.var().resolve("webservice");
+                        && Files.exists(Path.of("/usr/lib/systemd/system", name + ".service"));
+        return packaged
+                ? new SystemdUnit("systemctl", name)
+                : new ChildProcess(home, name, directory, log);
     }
 
     State state() throws IOException;

@@ -1,0 +1,139 @@
+package safekit.core.notification;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+import safekit.core.status.Matter;
+
+/**
+ * The words of a message for people: what happened and why, what is still wrong, and what to do.
+ *
+ * @param events at least one
+ * @param open the problems of the cluster at the time of sending
+ */
+public record Digest(List<Notification> events, List<Problem> open) {
+    private static final int MAX_TITLE_LENGTH = 120;
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
+    private static final List<String> SEVERITIES =
+            List.of(Notification.INFO, Notification.WARNING, Notification.CRITICAL);
+
+    public String node() {
+        return events.getLast().node();
+    }
+
+    public String severity() {
+        return events.stream()
+                .map(Notification::severity)
+                .max(Comparator.comparingInt(SEVERITIES::indexOf))
+                .orElseThrow();
+    }
+
+    /** The most important event, on one line. */
+    public String title() {
+        Notification main =
+                events.reversed().stream().max(Comparator.comparingInt(Digest::rank)).orElseThrow();
+        String text = main.log() == null ? main.text() : main.module() + ": " + main.text();
+        if (main.type().equals(Notification.RESOLVED) && open.isEmpty()) {
+            text = "All is well again";
+        }
+        return oneLine(node()) + ": " + shorten(oneLine(text), MAX_TITLE_LENGTH);
+    }
+
+    /** Ends with the words of SafeKit 8, for mail filters. */
+    public String subject() {
+        return title() + " - New SafeKit message(s)";
+    }
+
+    private static int rank(Notification event) {
+        int kind = event.alarm() ? 2 : event.log() == null ? 1 : 0;
+        return kind * SEVERITIES.size() + SEVERITIES.indexOf(event.severity());
+    }
+
+    /** Plain text. A line break in a log message or a problem cannot begin a line of it. */
+    public String text() {
+        var lines = new ArrayList<String>();
+        happened(lines);
+        stillWrong(lines);
+        logged(lines);
+        return String.join("\n", lines.stream().map(Digest::oneLine).toList()) + "\n";
+    }
+
+    private void happened(List<String> lines) {
+        for (Notification each : events) {
+            if (each.log() == null) {
+                if (lines.isEmpty()) {
+                    lines.add("What happened:");
+                }
+                String time = each.time().substring(0, "2026-12-01T18:30:00".length());
+                lines.add("  " + time.replace('T', ' ') + "  " + each.text());
+                if (each.cause() != null) {
+                    lines.add("    Cause: " + each.cause());
+                }
+            }
+        }
+        if (!lines.isEmpty()) {
+            lines.add("");
+        }
+    }
+
+    private void stillWrong(List<String> lines) {
+        if (events.getLast().type().equals(Notification.TEST)) {
+            lines.add("No action is needed.");
+            return;
+        }
+        lines.add(open.isEmpty() ? "No problem is open now." : "What is still wrong:");
+        for (Problem problem : open) {
+            lines.add("  " + problem.headline());
+            if (!problem.cause().isEmpty()) {
+                lines.add("    " + problem.cause());
+            }
+            for (Matter.Step step : problem.steps()) {
+                if (!step.when().isEmpty()) {
+                    lines.add("    " + step.when() + ":");
+                }
+                String place = step.node().isEmpty() ? "Run" : "On " + step.node() + ", run";
+                lines.add("    " + place + ": " + step.command());
+            }
+        }
+    }
+
+    private void logged(List<String> lines) {
+        var rows = new ArrayList<String>();
+        int total = 0;
+        for (Notification each : events) {
+            Notification.Log log = each.log();
+            if (log != null) {
+                total += each.count();
+                String times = each.count() == 1 ? "" : " (%d times)".formatted(each.count());
+                rows.add(
+                        String.join(
+                                " | ",
+                                each.node(),
+                                each.module(),
+                                each.time(),
+                                log.origin(),
+                                log.level(),
+                                each.text() + times,
+                                String.valueOf(log.key())));
+            }
+        }
+        if (total > 0) {
+            lines.add("");
+            lines.add("SafeKit logged the following %d noteworthy messages:".formatted(total));
+            lines.add("Node | Module | Timestamp | Origin | Level | Message | Message key");
+            lines.addAll(rows);
+        }
+    }
+
+    private static String oneLine(String text) {
+        return UNPRINTABLE.matcher(text.replace("\r", "\\r").replace("\n", "\\n")).replaceAll(" ");
+    }
+
+    /** The beginning of a text that is longer than this many characters. */
+    public static String shorten(String text, int length) {
+        return text.codePointCount(0, text.length()) <= length
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, length)) + "...";
+    }
+}

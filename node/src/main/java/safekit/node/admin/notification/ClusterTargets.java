@@ -1,0 +1,110 @@
+package safekit.node.admin.notification;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import safekit.core.notification.Spool;
+import safekit.core.notification.Target;
+import safekit.node.admin.operation.Json;
+import safekit.node.admin.web.account.SharedEntries;
+import safekit.node.disk.DurableFile;
+import safekit.node.home.Home;
+
+/** The targets and the switch that all nodes share. */
+record ClusterTargets(Home home, SharedEntries entries) {
+    private static final String ENABLED = "notification/enabled";
+    private static final String TARGET = "notification/target/";
+    private static final String PASSPHRASE = "notification/passphrase/";
+
+    List<Target> all() throws IOException {
+        var targets = new ArrayList<Target>();
+        for (String json : values(TARGET)) {
+            targets.add(Json.read(Target.class, json));
+        }
+        return targets;
+    }
+
+    private List<String> values(String prefix) throws IOException {
+        return entries.all().entrySet().stream()
+                .filter(each -> each.getKey().startsWith(prefix))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    @Nullable Target find(String name) throws IOException {
+        String json = entries.all().get(TARGET + name);
+        return json == null ? null : Json.read(Target.class, json);
+    }
+
+    void put(Target target) throws IOException {
+        entries.put(TARGET + target.name(), Json.write(target));
+    }
+
+    void remove(String name) throws IOException {
+        entries.put(TARGET + name, null);
+    }
+
+    boolean isEnabled() throws IOException {
+        return "on".equals(entries.all().get(ENABLED));
+    }
+
+    /** Like {@link #isEnabled}, but false while the entries are unreadable. */
+    boolean seemsEnabled() {
+        return "on".equals(entries.get(ENABLED));
+    }
+
+    /** Whether an administrator has disabled notifications, so that a new target leaves them so. */
+    boolean isTurnedOff() throws IOException {
+        return "off".equals(entries.all().get(ENABLED));
+    }
+
+    void setEnabled(boolean on) throws IOException {
+        entries.put(ENABLED, on ? "on" : "off");
+    }
+
+    /** Disables notifications until the next target is added. */
+    void reset() throws IOException {
+        entries.put(ENABLED, null);
+    }
+
+    /** Encrypts a secret so that all nodes can decrypt it. An empty one stays empty. */
+    String encrypt(String secret) throws IOException {
+        if (secret.isEmpty()) {
+            return "";
+        }
+        String encrypted = new Tools(home).encrypt(secret);
+        Path own = home.var().resolve("crypto/root_passphrase");
+        if (Files.exists(own)) {
+            // Each node keeps its own, so that what safeenc has encrypted there stays readable.
+            String passphrase = Files.readString(own).strip();
+            if (!values(PASSPHRASE).contains(passphrase)) {
+                entries.put(PASSPHRASE + UUID.randomUUID(), passphrase);
+            }
+        }
+        return encrypted;
+    }
+
+    /** Makes the shared passphrases available to safeenc and safenotif. */
+    void writePassphrases() throws IOException {
+        List<String> shared = values(PASSPHRASE);
+        Path file = home.var().resolve(Spool.PEER_PASSPHRASES);
+        if (shared.isEmpty()) {
+            return;
+        }
+        if (!Files.exists(file) || !Files.readAllLines(file).equals(shared)) {
+            String text = String.join("\n", shared) + "\n";
+            DurableFile.writePrivately(file, text.getBytes(StandardCharsets.UTF_8));
+        }
+        var groupReads = PosixFilePermissions.fromString("rw-r-----");
+        if (!Files.getPosixFilePermissions(file).equals(groupReads)) {
+            Files.setPosixFilePermissions(file, groupReads);
+        }
+    }
+}

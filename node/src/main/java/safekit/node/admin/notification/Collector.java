@@ -1,0 +1,278 @@
+package safekit.node.admin.notification;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
+import safekit.core.notification.LogPosition;
+import safekit.core.notification.Notification;
+import safekit.core.notification.Problem;
+import safekit.core.notification.ProblemTracker;
+import safekit.core.notification.ProblemTracker.Tracked;
+import safekit.core.notification.Spool;
+import safekit.core.notification.StatusView;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.notification.SenderService.Active;
+import safekit.node.admin.operation.Json;
+import safekit.node.admin.supervision.BootMark;
+import safekit.node.disk.DurableFile;
+import safekit.node.home.Home;
+
+/**
+ * Turns the logs of this node's modules and the problems of the cluster into queued events, on a
+ * thread of its own. The events are on disk before its position is, so a crash repeats some at
+ * worst.
+ */
+final class Collector implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(Collector.class.getName());
+    private static final Duration TICK = Duration.ofSeconds(1);
+
+    /** After a log has changed, it and the status are read at every tick for so long. */
+    private static final Duration BUSY = Duration.ofSeconds(10);
+
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(30);
+    private static final Duration STARTUP = Duration.ofMinutes(1);
+
+    /** How long a failover waits for the status to show its consequences. */
+    private static final Duration STATUS_LAG = Duration.ofSeconds(4);
+
+    private final Home home;
+    private final SenderService service;
+    private final Notifications.StatusSource status;
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private final long started = System.nanoTime();
+    private final Map<String, Change> changes = new HashMap<>();
+    private volatile @Nullable String error;
+    private @Nullable String logError;
+    private State state = new State(0, Map.of(), List.of());
+    private @Nullable List<Problem> published;
+    private long lastPass = started - IDLE_INTERVAL.toNanos();
+    private long lastRefresh = started;
+
+    /**
+     * What is stored between two runs of safeadmin.
+     *
+     * @param sinceMicros when notifications were enabled; a state of an earlier period is dropped
+     */
+    public record State(long sinceMicros, Map<String, LogPosition> logs, List<Tracked> problems) {}
+
+    private record Change(String stamp, long nanos) {}
+
+    Collector(Home home, SenderService service, Notifications.StatusSource status) {
+        this.home = home;
+        this.service = service;
+        this.status = status;
+    }
+
+    void start() {
+        Thread.ofPlatform().name("notifications").daemon().start(this::run);
+    }
+
+    /** Why the last attempt to collect has failed; null if it has not. */
+    @Nullable String error() {
+        return error;
+    }
+
+    private void run() {
+        try {
+            while (!closed.await(TICK.toMillis(), TimeUnit.MILLISECONDS)) {
+                Active active = service.active();
+                String failure = active == null ? null : attempt(active);
+                if (failure != null && !failure.equals(error)) {
+                    LOG.log(System.Logger.Level.ERROR, "notifications: {0}", failure);
+                }
+                error = failure;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private @Nullable String attempt(Active active) {
+        try {
+            if (state.sinceMicros() != active.sinceMicros()) {
+                state = load(active.sinceMicros());
+            }
+            List<LogReader> logs =
+                    new Modules(home)
+                            .installed().keySet().stream()
+                                    .map(name -> new LogReader(home.module(name), node(active)))
+                                    .filter(reader -> Files.exists(reader.module().log()))
+                                    .toList();
+            List<LogReader> busy = logs.stream().filter(this::isBusy).toList();
+            if (!busy.isEmpty() || hasPassed(lastPass, IDLE_INTERVAL)) {
+                collect(active, logs, busy);
+                lastPass = System.nanoTime();
+            }
+            return logError;
+        } catch (IOException | CommandFailed | RuntimeException e) {
+            changes.clear(); // All logs are read again.
+            return e.toString();
+        }
+    }
+
+    private static String node(Active active) {
+        return active.settings().node();
+    }
+
+    private boolean isBusy(LogReader log) {
+        String stamp = log.stamp();
+        Change last = changes.get(log.module().name());
+        if (last == null || !last.stamp().equals(stamp)) {
+            changes.put(log.module().name(), new Change(stamp, System.nanoTime()));
+            return true;
+        }
+        return !hasPassed(last.nanos(), BUSY);
+    }
+
+    private void collect(Active active, List<LogReader> all, List<LogReader> busy)
+            throws IOException, CommandFailed {
+        var positions = new TreeMap<>(state.logs());
+        positions.keySet().retainAll(all.stream().map(log -> log.module().name()).toList());
+        List<Notification> events = readLogs(busy, positions);
+        Set<String> peerLost =
+                positions.entrySet().stream()
+                        .filter(each -> each.getValue().peerLost())
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toSet());
+        StatusView view = StatusView.of(status.current(), peerLost);
+        List<Notification> alarms = events.stream().filter(Notification::alarm).toList();
+        if (alarms.stream().anyMatch(each -> isAheadOf(view, each))) {
+            return;
+        }
+        List<Tracked> tracked = List.of();
+        if (!view.report().self().isEmpty()) {
+            ProblemTracker.Step step =
+                    ProblemTracker.step(
+                            state.problems(),
+                            view,
+                            OffsetDateTime.now(ZoneId.systemDefault()),
+                            alarms.stream().map(Notification::module).collect(Collectors.toSet()),
+                            !hasPassed(started, STARTUP));
+            events.addAll(step.events());
+            tracked = step.tracked();
+        }
+        publish(view.problems().stream().map(StatusView.Observed::problem).toList(), active);
+        commit(active, events, new State(state.sinceMicros(), positions, tracked));
+    }
+
+    private static boolean isAheadOf(StatusView view, Notification alarm) {
+        long age = Math.abs(System.currentTimeMillis() - alarm.epochMillis());
+        return age < STATUS_LAG.toMillis() && !view.showsAlone(alarm.module());
+    }
+
+    /** A log that cannot be read must not silence the other modules or the problems. */
+    private List<Notification> readLogs(List<LogReader> logs, Map<String, LogPosition> positions) {
+        var events = new ArrayList<Notification>();
+        logError = null;
+        for (LogReader log : logs) {
+            String module = log.module().name();
+            try {
+                LogPosition known = positions.get(module);
+                LogPosition.Step step =
+                        log.after(known == null ? log.at(state.sinceMicros()) : known);
+                positions.put(module, step.position());
+                events.addAll(step.events());
+                if (!step.events().isEmpty()) {
+                    changes.remove(module); // There may be another page.
+                }
+            } catch (SQLException | IOException e) {
+                changes.remove(module);
+                logError = "%s cannot be read: %s".formatted(log.module().log(), e.getMessage());
+            }
+        }
+        return events;
+    }
+
+    private void commit(Active active, List<Notification> events, State next) throws IOException {
+        List<Spool.Subscription> targets = active.settings().subscriptions();
+        events.removeIf(
+                event -> targets.stream().noneMatch(to -> to.target().selection().matches(event)));
+        if (!events.isEmpty()) {
+            service.queue().append(events);
+        }
+        // Lines without events can be read again, and a problem that flickers is not worth a sync.
+        boolean store = !events.isEmpty() || !reporters(next).equals(reporters(state));
+        state = next;
+        if (store) {
+            DurableFile.write(stateFile(), Json.write(next));
+        }
+    }
+
+    private static List<String> reporters(State of) {
+        return of.problems().stream()
+                .filter(each -> !each.reporter().isEmpty())
+                .map(each -> each.key() + each.since())
+                .toList();
+    }
+
+    /** Tells safenotif what is still wrong, and that safeadmin is alive. */
+    private void publish(List<Problem> problems, Active active) throws IOException {
+        boolean periodic = hasPassed(lastRefresh, REFRESH_INTERVAL);
+        if (periodic || !problems.equals(published)) {
+            Path file = home.var().resolve(Spool.PROBLEMS);
+            Path draft = file.resolveSibling(".problems");
+            Files.writeString(
+                    draft, Json.write(new Spool.Problems(System.currentTimeMillis(), problems)));
+            Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));
+            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+            published = problems;
+        }
+        if (periodic) {
+            long delivered = Long.MAX_VALUE;
+            for (Spool.Subscription each : active.settings().subscriptions()) {
+                delivered = Math.min(delivered, service.progress(each).delivered());
+            }
+            service.queue().prune(delivered);
+            lastRefresh = System.nanoTime();
+        }
+    }
+
+    private Path stateFile() {
+        return home.var().resolve(Spool.DIRECTORY).resolve("collector.json");
+    }
+
+    private State load(long sinceMicros) throws IOException {
+        changes.clear();
+        var boot = new BootMark(stateFile().resolveSibling("collector.boot"));
+        var loaded = new State(sinceMicros, Map.of(), List.of());
+        if (Files.exists(stateFile())) {
+            State stored = Json.read(State.class, Files.readString(stateFile()));
+            loaded = stored.sinceMicros() == sinceMicros ? stored : loaded;
+        }
+        if (boot.isNewBoot()) {
+            var logs = new TreeMap<>(loaded.logs());
+            logs.replaceAll((_, position) -> position.afterBoot());
+            loaded = new State(sinceMicros, logs, loaded.problems());
+            DurableFile.write(stateFile(), Json.write(loaded));
+            boot.set();
+        }
+        return loaded;
+    }
+
+    private static boolean hasPassed(long sinceNanos, Duration duration) {
+        return System.nanoTime() - sinceNanos >= duration.toNanos();
+    }
+
+    @Override
+    public void close() {
+        closed.countDown();
+    }
+}

@@ -1,0 +1,152 @@
+package safekit.node.admin.notification;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
+import safekit.api.catalog.NotificationOperations;
+import safekit.api.notification.NotificationStatus;
+import safekit.api.notification.TargetInfo;
+import safekit.api.notification.TestReport;
+import safekit.api.notification.TestReport.Attempt;
+import safekit.core.notification.InvalidTarget;
+import safekit.core.notification.Spool;
+import safekit.core.notification.Target;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Handlers;
+import safekit.node.home.Home;
+
+/** Reports and tests the deliveries, and implements the tools of SafeKit 8. */
+record SenderHandlers(Home home, SenderService service, AllNodes nodes) {
+
+    void register(Handlers handlers) {
+        handlers.add(NotificationOperations.STATUS, _ -> status());
+        handlers.add(NotificationOperations.NODE_STATUS, _ -> service.status());
+        handlers.add(NotificationOperations.TEST, this::test);
+        handlers.add(NotificationOperations.NODE_TEST, this::testHere);
+        handlers.addAction(NotificationOperations.TEST_FILE, this::testFile);
+        handlers.addAction(NotificationOperations.CREDENTIALS, this::credentials);
+    }
+
+    /** A target that is the same on several nodes is listed once. */
+    private NotificationStatus status() throws IOException {
+        List<NotificationStatus> all = nodes.statuses();
+        var senders = new ArrayList<NotificationStatus.Sender>();
+        var health = new LinkedHashMap<TargetInfo, List<TargetInfo.Health>>();
+        for (NotificationStatus node : all) {
+            senders.addAll(node.nodes());
+            for (TargetInfo each : node.targets()) {
+                health.computeIfAbsent(each.withHealth(List.of()), _ -> new ArrayList<>())
+                        .addAll(each.health());
+            }
+        }
+        var targets = new ArrayList<TargetInfo>();
+        health.forEach((target, ofNodes) -> targets.add(target.withHealth(ofNodes)));
+        return new NotificationStatus(all.getFirst().enabled(), senders, targets);
+    }
+
+    private TestReport test(Call call) throws IOException, CommandFailed {
+        String name = call.text(NotificationOperations.ANY_NAME);
+        List<TestReport.OfNode> all =
+                nodes.ask(
+                        NotificationOperations.NODE_TEST
+                                .arguments()
+                                .with(NotificationOperations.ANY_NAME, name),
+                        Tools.TIMEOUT.plusSeconds(10),
+                        () -> testHere(call),
+                        (node, reason) ->
+                                new TestReport.OfNode(List.of(new Attempt(node, "", reason))));
+        List<Attempt> attempts = all.stream().flatMap(each -> each.attempts().stream()).toList();
+        if (attempts.stream().allMatch(each -> each.target().isEmpty())) {
+            throw name.isEmpty()
+                    ? new CommandFailed(Code.NOT_FOUND, "there is no notification target")
+                            .advise("%s shows how to add one", "safekit help notification")
+                    : TargetHandlers.notFound(name);
+        }
+        if (service.active() == null) {
+            call.warn("Notifications are disabled. To enable them: safekit notification enable");
+        }
+        return new TestReport(attempts);
+    }
+
+    private TestReport.OfNode testHere(Call call) throws IOException {
+        String name = call.text(NotificationOperations.ANY_NAME);
+        Spool.Settings settings = service.apply();
+        List<String> names =
+                settings.subscriptions().stream()
+                        .map(each -> each.target().name())
+                        .filter(each -> name.isEmpty() || each.equals(name))
+                        .toList();
+        var attempts = new ArrayList<Attempt>();
+        if (!names.isEmpty()) {
+            for (Spool.TestResult each : new Tools(home).test(names)) {
+                attempts.add(new Attempt(settings.node(), each.target(), each.error()));
+            }
+        }
+        return new TestReport.OfNode(attempts);
+    }
+
+    /** Prints the texts of SafeKit 8. */
+    private void testFile(Call call) throws IOException, CommandFailed {
+        Target.Mail mail = readFile(call);
+        if (call.get(NotificationOperations.FILE_TEST).equals("configuration")) {
+            call.step("The configuration file is valid.");
+            return;
+        }
+        call.step(
+                "Sending email from %s to %s with %s on server %s..."
+                        .formatted(
+                                mail.sender(),
+                                String.join(", ", mail.recipients()),
+                                mail.user().isEmpty()
+                                        ? "no SMTP authentication"
+                                        : "SMTP account " + mail.user(),
+                                mail.host()));
+        Spool.Settings _ = service.apply();
+        String error = new Tools(home).test(List.of(Target.OF_FILE)).getFirst().error();
+        if (error != null) {
+            throw new CommandFailed(Code.FAILED, "the mail was not sent").because(error);
+        }
+        call.step("Email sending successful, check your mailbox(es).");
+    }
+
+    private Target.Mail readFile(Call call) throws IOException, CommandFailed {
+        var local = new LocalTargets(home);
+        CommandFailed failure;
+        try {
+            Target target = local.ofFile(warning -> call.warn("Warning: " + warning));
+            if (target != null && target.mail() != null) {
+                return target.mail();
+            }
+            failure =
+                    new CommandFailed(Code.NOT_FOUND, local.file() + " does not exist")
+                            .advise(
+                                    "create it with %s, and edit it",
+                                    "cp -n %1$s.default %1$s".formatted(local.file()));
+        } catch (InvalidTarget e) {
+            failure = new CommandFailed(Code.INVALID_CONFIGURATION, String.valueOf(e.getMessage()));
+        }
+        call.scriptOutput(
+                "Failed to read or parse the configuration file.\n"
+                        .getBytes(StandardCharsets.UTF_8));
+        throw failure;
+    }
+
+    private void credentials(Call call) throws IOException {
+        String user = call.text(NotificationOperations.LOGIN);
+        String password = call.text(NotificationOperations.PASSWORD);
+        String encrypted = user.isEmpty() ? "" : new Tools(home).encrypt(password);
+        new LocalTargets(home).setLogin(new LocalTargets.Login(user, encrypted));
+        Spool.Settings _ = service.apply();
+        call.step(
+                "On this node, %s now uses %s."
+                        .formatted(
+                                Target.OF_FILE,
+                                user.isEmpty()
+                                        ? "no SMTP authentication"
+                                        : "the SMTP account " + user));
+    }
+}

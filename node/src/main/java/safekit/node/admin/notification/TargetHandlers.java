@@ -1,0 +1,147 @@
+package safekit.node.admin.notification;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
+import safekit.api.catalog.NotificationOperations;
+import safekit.api.notification.NotificationStatus;
+import safekit.api.notification.TargetInfo;
+import safekit.core.notification.InvalidTarget;
+import safekit.core.notification.Spool;
+import safekit.core.notification.Target;
+import safekit.core.notification.TargetRules;
+import safekit.core.web.ExternalText;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Handlers;
+import safekit.node.home.Home;
+
+/** Changes the targets and the switch on all nodes. */
+record TargetHandlers(Home home, ClusterTargets targets, SenderService service, AllNodes nodes) {
+
+    void register(Handlers handlers) {
+        handlers.addAction(NotificationOperations.SET_MAIL, call -> set(call, "mail"));
+        handlers.addAction(NotificationOperations.SET_WEBHOOK, call -> set(call, "webhook"));
+        handlers.addAction(NotificationOperations.SET_PROGRAM, call -> set(call, "program"));
+        handlers.addAction(NotificationOperations.REMOVE, this::remove);
+        handlers.addAction(NotificationOperations.ENABLE, this::enable);
+        handlers.addAction(NotificationOperations.DISABLE, this::disable);
+    }
+
+    private synchronized void set(Call call, String type) throws IOException, CommandFailed {
+        String name = call.get(NotificationOperations.NAME);
+        Target old = targets.find(name);
+        if (old != null && !old.type().equals(type)) {
+            throw new CommandFailed(Code.CONFLICT, "%s is a %s target".formatted(name, old.type()))
+                    .advise(
+                            "choose another name, or remove it with %s",
+                            "safekit notification remove " + name);
+        }
+        if (old == null && targets.all().size() >= TargetRules.MAX_TARGETS) {
+            throw new CommandFailed(
+                    Code.TOO_LARGE,
+                    "a cluster can have at most %d targets".formatted(TargetRules.MAX_TARGETS));
+        }
+        Target target;
+        try {
+            target = new TargetArguments(call, old, targets).target(TargetRules.name(name), type);
+        } catch (InvalidTarget e) {
+            throw new CommandFailed(Code.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
+        }
+        for (String module : target.selection().modules()) {
+            if (!new Modules(home).isInstalled(Modules.valid(module))) {
+                call.warn(
+                        "Warning: the module %s is not installed on this node.".formatted(module));
+            }
+        }
+        targets.put(target);
+        if (!targets.isTurnedOff()) {
+            targets.setEnabled(true);
+        }
+        distribute(call);
+        if (targets.find(name) == null) {
+            throw new CommandFailed(Code.OUTDATED, "the target was not saved")
+                    .because("the shared settings of another node have replaced those of this one")
+                    .advise("run the command again");
+        }
+        call.step(
+                "The target %s is %s. To test it: safekit notification test %s"
+                        .formatted(name, old == null ? "added" : "changed", name));
+        if (!targets.isEnabled()) {
+            call.warn("Notifications are disabled. To enable them: safekit notification enable");
+        }
+    }
+
+    private synchronized void remove(Call call) throws IOException, CommandFailed {
+        String name = call.get(NotificationOperations.NAME);
+        if (TargetInfos.source(name) != TargetInfo.Source.CLUSTER) {
+            String directory = name.equals(Target.OF_FILE) ? "conf/notifications/" : "private/";
+            throw new CommandFailed(Code.CONFLICT, "this target is defined by a file")
+                    .advise(
+                            "on each node that has it, rename or delete %s/%s%s"
+                                    .formatted(
+                                            home.safe(), directory, ExternalText.printable(name)));
+        }
+        if (targets.find(name) == null) {
+            throw notFound(name);
+        }
+        targets.remove(name);
+        List<NotificationStatus> all = distribute(call);
+        call.step("The target %s is removed.".formatted(name));
+        if (targets.isEnabled() && all.stream().allMatch(node -> node.targets().isEmpty())) {
+            targets.reset();
+            Map<String, String> _ = targets.entries().exchangeWithAll();
+            Spool.Settings _ = service.apply();
+            call.step("No target is left, so notifications are disabled until one is added.");
+        }
+    }
+
+    static CommandFailed notFound(String name) {
+        return new CommandFailed(
+                        Code.NOT_FOUND,
+                        "there is no notification target " + ExternalText.printable(name))
+                .advise("%s lists the targets", "safekit notification status");
+    }
+
+    private synchronized void enable(Call call) throws IOException {
+        targets.setEnabled(true);
+        for (NotificationStatus node : distribute(call)) {
+            if (node.enabled() && node.targets().isEmpty()) {
+                call.warn(
+                        "Warning: %s has no target. To add one, see: safekit help notification"
+                                .formatted(node.nodes().getFirst().node()));
+            }
+        }
+        if (service.active() != null) {
+            service.start();
+        }
+        call.step("Notifications are enabled.");
+    }
+
+    private synchronized void disable(Call call) throws IOException {
+        targets.setEnabled(false);
+        List<NotificationStatus> _ = distribute(call);
+        call.step("Notifications are disabled.");
+    }
+
+    /** Returns when all reachable nodes have applied the change, and warns about the others. */
+    private List<NotificationStatus> distribute(Call call) throws IOException {
+        Map<String, String> unreached = targets.entries().exchangeWithAll();
+        List<NotificationStatus> all = nodes.statuses();
+        for (NotificationStatus status : all) {
+            NotificationStatus.Sender node = status.nodes().getFirst();
+            String error = node.error() == null ? unreached.get(node.node()) : node.error();
+            if (node.state() == NotificationStatus.State.UNKNOWN
+                    || unreached.containsKey(node.node())) {
+                call.warn(
+                        "Warning: %s has not applied the change: %s. It does so by itself as soon as it can; check with: safekit notification status"
+                                .formatted(node.node(), error));
+            } else if (error != null) {
+                call.warn("Warning: on %s: %s".formatted(node.node(), error));
+            }
+        }
+        return all;
+    }
+}
