@@ -1,9 +1,13 @@
-/** The examples 15.1 to 15.5 of the SafeKit user's guide, configured through the console alone. */
-import type { Page } from '@playwright/test';
+/**
+ * The examples 15.1 to 15.5 of the SafeKit user's guide, through the console alone. The shell
+ * prepares the applications, prints a new node's invitation code, and checks the results.
+ */
+import type { Locator, Page } from '@playwright/test';
 import { expect, type LabNode, openConsole, openLab, test, TRANSITION } from './support';
 import { invite, lanForm, nodeField } from './support/cluster';
 import { ModuleForm } from './support/form';
-import { newModule } from './support/modules';
+import { moduleAction, moduleCard, newModule } from './support/modules';
+import { choose, confirm, shows, tile } from './support/monitoring';
 import { answering, installServices } from './support/services';
 import { editorText, ModuleWizard } from './support/wizard';
 
@@ -44,22 +48,44 @@ async function applyCluster(page: Page, joining: LabNode) {
   await expect(page.getByText(`${joining.name} has joined the cluster.`)).toBeVisible();
 }
 
-async function start(module: string) {
-  for (const node of lab.nodes) await node.safekit('start', '-m', module);
-  for (const node of lab.nodes) await node.becomes('UP Ready', module);
+/** The wizard's last step offers the start. */
+async function startFarm(wizard: ModuleWizard, module: string) {
+  await wizard.confirm(`Start ${module} on all nodes`);
+  await goTo(wizard.page, 'Monitoring');
+  for (const node of lab.nodes) await shows(wizard.page, node, 'UP Ready', module);
 }
 
-async function paired(module: string) {
-  await node1.becomes('PRIM Ready', module);
-  await node2.becomes('SECOND Ready', module);
+async function paired(page: Page, module: string, primary = node1, secondary = node2) {
+  await goTo(page, 'Monitoring');
+  await shows(page, primary, 'PRIM Ready', module);
+  await shows(page, secondary, 'SECOND Ready', module);
 }
 
-/** The last node stops first, so that a mirror does not fail over. */
-async function stop(module: string, nodes = lab.nodes) {
-  for (const node of nodes.toReversed()) {
-    await node.safekit('stop', '-m', module);
-    await node.becomes('STOP NotReady', module);
-  }
+function goTo(page: Page, name: 'Monitoring' | 'Modules') {
+  return page.getByRole('navigation').getByRole('link', { name, exact: true }).click();
+}
+
+/** Runs an action from the menu of a node or module on the monitoring page. */
+async function run(owner: Locator, action: string) {
+  await goTo(owner.page(), 'Monitoring');
+  await choose(owner, action);
+  await confirm(owner.page(), action);
+}
+
+async function stop(page: Page, module: string, nodes = lab.nodes) {
+  await run(page.getByRole('article', { name: module }), `Stop ${module} on all nodes`);
+  for (const node of nodes) await shows(page, node, 'STOP NotReady', module);
+}
+
+async function uninstall(page: Page, module: string, nodes = lab.nodes) {
+  await stop(page, module, nodes);
+  await goTo(page, 'Modules');
+  await moduleAction(page, module, 'Uninstall');
+  for (const { name } of nodes) await page.getByRole('checkbox', { name }).check();
+  await page.getByRole('button', { name: /^Uninstall on / }).click();
+  await expect(page.getByRole('dialog')).toBeHidden({ timeout: TRANSITION });
+  await expect(moduleCard(page, module)).toBeHidden();
+  for (const node of nodes) expect(await node.safekit('module', 'list')).toBe('');
 }
 
 async function replicates(file: string) {
@@ -108,14 +134,16 @@ test('15.1.2.1 and 15.1.3 a mirror with a virtual IP address and scripts', async
   await editScript(wizard, 'stop_prim', beginWith('echo stopped >>/run/mirror.trace'));
   await wizard.apply();
   await wizard.firstStart(node1);
-  await paired('mirror');
+  await paired(page, 'mirror');
   await eventually(() => answering(lab, mirrorIp, 80)).toBe('node1');
   await replicates(`${directory}/first`);
 
-  await stop('mirror', [node1]);
+  await run(tile(page, node1, 'mirror'), 'Stop on node1');
+  await shows(page, node1, 'STOP NotReady', 'mirror');
+  await shows(page, node2, 'ALONE Ready', 'mirror');
   await eventually(() => answering(lab, mirrorIp, 80)).toBe('node2');
   expect(await node1.sh('cat /run/mirror.trace')).toContain('started\nstopped');
-  await stop('mirror', [node2]);
+  await stop(page, 'mirror', PAIR);
 });
 
 test('15.1.2.2 a dedicated replication network', async ({ page }) => {
@@ -123,9 +151,8 @@ test('15.1.2.2 a dedicated replication network', async ({ page }) => {
   await form.add('Heartbeat networks', { Network: 'private', 'Replication flow': true });
   expect(await wizard.xml()).toContain('<heartbeat name="private" ident="flow"/>');
   await wizard.apply();
-  for (const node of PAIR) await node.safekit('start', '-m', 'mirror');
-  await node2.becomes('PRIM Ready', 'mirror');
-  await node1.becomes('SECOND Ready', 'mirror');
+  await wizard.confirm('Start mirror on all nodes');
+  await paired(page, 'mirror', node2, node1);
 
   const received = async () => {
     const device = `ip -o address show to ${node1.address('private')} | cut -d' ' -f2`;
@@ -135,7 +162,7 @@ test('15.1.2.2 a dedicated replication network', async ({ page }) => {
   const sum = await node2.sh(`head -c 4000000 /dev/urandom >${file} && cksum ${file}`);
   await eventually(() => outputOn(node1, `cksum ${file}`)).toBe(sum);
   expect((await received()) - before).toBeGreaterThan(4_000_000);
-  await stop('mirror', [node2, node1]);
+  await uninstall(page, 'mirror', PAIR);
 });
 
 test('15.3 macros and script variables', async ({ page }) => {
@@ -170,10 +197,10 @@ test('15.3 macros and script variables', async ({ page }) => {
   await wizard.setScript('start_prim', `#!/bin/sh\n${line}\n`);
   await wizard.apply();
   await wizard.firstStart(node1);
-  await paired('hyperv');
+  await paired(page, 'hyperv');
   const started = await node2.sh(`cat ${directory}/started`);
   expect(started).toBe(`Ubuntu20-1 stop stop ${lab.safevar}/modules/hyperv`);
-  await stop('hyperv', PAIR);
+  await uninstall(page, 'hyperv', PAIR);
 });
 
 test('15.4 process monitoring', async ({ page }) => {
@@ -191,20 +218,21 @@ test('15.4 process monitoring', async ({ page }) => {
   );
   await editScript(wizard, 'restart_myappli', beginWith('echo repaired >/run/myappli.trace'));
   await wizard.apply();
-  await node1.safekit('prim', '-m', 'softerrd');
-  await node1.becomes('ALONE Ready', 'softerrd');
-  await node2.safekit('start', '-m', 'softerrd');
-  await paired('softerrd');
+  await run(tile(page, node1, 'softerrd'), 'Start node1 as primary');
+  await shows(page, node1, 'ALONE Ready', 'softerrd');
+  await run(tile(page, node2, 'softerrd'), 'Start on node2');
+  await paired(page, 'softerrd');
 
   const mybin = await node1.sh('pgrep -ox mybin');
   await isRestarted(node1, 'pgrep -ox myappli');
   expect(await node1.sh('cat /run/myappli.trace')).toBe('repaired');
   expect(await node1.sh('pgrep -ox mybin')).toBe(mybin);
   await isRestarted(node1, 'pgrep -ox mybin');
-  await paired('softerrd');
+  await paired(page, 'softerrd');
   await node2.sh('kill -9 $(pgrep -ox myotherbin)');
-  await node2.becomes('STOP NotReady', 'softerrd');
-  await stop('softerrd', [node1]);
+  await shows(page, node2, 'STOP NotReady', 'softerrd');
+  await shows(page, node1, 'ALONE Ready', 'softerrd');
+  await uninstall(page, 'softerrd', PAIR);
 });
 
 test('15.2.1 a cluster with three nodes', async ({ page }) => {
@@ -225,11 +253,11 @@ test('15.2.2.1 a farm with one rule, and a macro before <safe>', async ({ page }
   await form.fill('Virtual IP addresses', { 'Virtual IP address': farmIp });
   await form.setRows(RULES, [rule(9010, 'Source port')]);
   await wizard.apply();
-  await start('farm');
+  await startFarm(wizard, 'farm');
   const tiles = `curl -sm 5 -H 'Connection: close' 'http://${farmIp}:9010/safekit/mosaic-tile?module=farm&n=[1-40]'`;
   const titles = `echo $(${tiles} --fail-early | grep -o '<title>[^<]*' | cut -c8- | sort -u)`;
   await eventually(() => lab.client(titles)).toBe(ALL);
-  await stop('farm');
+  await stop(page, 'farm');
 });
 
 test('15.2.2.2 TCP rules', async ({ page }) => {
@@ -241,10 +269,10 @@ test('15.2.2.2 TCP rules', async ({ page }) => {
     [23, 80, 443, 8080, 389].map((port) => rule(port, filter(port))),
   );
   await wizard.apply();
-  await start('farm');
+  await startFarm(wizard, 'farm');
   for (const port of [23, 389]) await eventually(() => answering(lab, farmIp, port)).toBe(ALL);
   for (const port of byAddress) await eventually(() => answering(lab, farmIp, port)).toMatch(ONE);
-  await stop('farm');
+  await stop(page, 'farm');
 });
 
 test('15.2.2.3 UDP rules', async ({ page }) => {
@@ -254,11 +282,11 @@ test('15.2.2.3 UDP rules', async ({ page }) => {
   await wizard.showForm();
   await expect(form.field(RULES, 'Filter')).toHaveValue('on_ipid');
   await wizard.apply();
-  await start('farm');
+  await startFarm(wizard, 'farm');
   for (const port of [53, 1645]) {
     await eventually(() => answering(lab, farmIp, port, 'udp')).toBe(ALL);
   }
-  await stop('farm');
+  await stop(page, 'farm');
 });
 
 test('15.2.2.4 groups with powers', async ({ page }) => {
@@ -277,14 +305,14 @@ test('15.2.2.4 groups with powers', async ({ page }) => {
   await wizard.showForm();
   await expect(form.rows(RULES).last()).toContainText('httpproxy_service');
   await wizard.apply();
-  await start('farm');
+  await startFarm(wizard, 'farm');
   for (const [index, [name, port]] of groups.entries()) {
     const share = (node: LabNode) => node.safekit('get', '-r', `farm.${name}_0`, '-m', 'farm');
     const shares = lab.nodes.map((_, i) => (i === index ? '60%' : '20%'));
     await eventually(() => Promise.all(lab.nodes.map(share))).toEqual(shares);
     await eventually(() => answering(lab, farmIp, port)).toMatch(ONE);
   }
-  await stop('farm');
+  await stop(page, 'farm');
 });
 
 test('15.2.2.5 and 15.2.3 scripts control the traffic', async ({ page }) => {
@@ -297,21 +325,21 @@ test('15.2.2.5 and 15.2.3 scripts control the traffic', async ({ page }) => {
   await wizard.showForm();
   await form.add(RULES, rule(9010, 'Source port'));
   await form.add(RULES, rule(23, 'Source port'));
-  await editScript(wizard, 'start_both', (script) => `${beginWith(CLOSE)(script)}${OPEN}\n`);
+  const openIfWarm = `[ -e /run/cold ] || ${OPEN}\n`;
+  await editScript(wizard, 'start_both', (script) => beginWith(CLOSE)(script) + openIfWarm);
   await editScript(wizard, 'stop_both', beginWith(CLOSE));
   await wizard.setScript('update', `#!/bin/sh\n[ "$1 $2" = "UP UP" ] && ${OPEN}\nexit 0\n`);
   await wizard.apply();
-  await start('farm');
-  await eventually(() => answering(lab, farmIp, 23)).toBe(ALL);
-
-  await node1.sh(`SAFEMODULE=farm ${CLOSE}`);
+  await node1.sh('touch /run/cold');
+  await startFarm(wizard, 'farm');
   await eventually(() => answering(lab, farmIp, 23)).toBe('node2 node3');
-  // A change while the module runs calls the update script, which opens the traffic again.
+
+  // A change while the module runs calls the update script, which opens the traffic on node1 too.
   await configure(page, 'farm');
   await form.fill('Module startup at boot', { 'Startup delay': '5' });
   await wizard.apply();
   await eventually(() => answering(lab, farmIp, 23)).toBe(ALL);
-  await stop('farm');
+  await uninstall(page, 'farm');
 });
 
 test('15.5 a TCP checker', async ({ page }) => {
@@ -328,12 +356,12 @@ test('15.5 a TCP checker', async ({ page }) => {
     Action: 'Restart the application',
   });
   await wizard.apply();
-  await start('apache');
+  await startFarm(wizard, 'apache');
   const resource = () => node1.safekit('get', '-r', 'tcp.Apache_80', '-m', 'apache');
   await eventually(resource).toBe('up');
   await isRestarted(node1, 'cat /run/service1.pid');
   expect(await node1.safekit('log', '-m', 'apache')).toContain('t_Apache_80');
   await eventually(() => answering(lab, apacheIp, 80)).toMatch(ONE);
-  await node1.becomes('UP Ready', 'apache');
-  await stop('apache');
+  await shows(page, node1, 'UP Ready', 'apache');
+  await uninstall(page, 'apache');
 });

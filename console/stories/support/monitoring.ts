@@ -1,13 +1,15 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { type LabNode, TRANSITION } from './node';
 
-/** The element of the lab's module on a node. */
-export function tile(page: Page, node: LabNode): Locator {
-  return page.locator(`[data-module="${node.lab.module}"][data-node="${node.name}"]`);
+/** The element of a module on a node. */
+export function tile(page: Page, node: LabNode, module = node.lab.module): Locator {
+  return page.locator(`[data-module="${module}"][data-node="${node.name}"]`);
 }
 
-export async function shows(page: Page, node: LabNode, state: string): Promise<void> {
-  await expect(tile(page, node)).toHaveAttribute('data-state', state, { timeout: TRANSITION });
+export async function shows(page: Page, node: LabNode, state: string, module?: string) {
+  await expect(tile(page, node, module)).toHaveAttribute('data-state', state, {
+    timeout: TRANSITION,
+  });
 }
 
 export async function verdictIs(page: Page, text: string | RegExp): Promise<void> {
