@@ -72,7 +72,14 @@ export function convert(markdown: string, file: string): Converted {
   // What scrolls must be reachable with the keyboard.
   renderer.code = ({ text }) => `<pre tabindex="0"><code>${escape(text)}</code></pre>`;
   renderer.table = function (table: Tokens.Table) {
-    const html = Renderer.prototype.table.call(this, table);
+    // A phone shows the cells below each other, each with the name of its column.
+    const names = table.header.map(({ tokens }) =>
+      this.parser.parseInline(tokens, this.parser.textRenderer),
+    );
+    let cell = 0;
+    const html = Renderer.prototype.table
+      .call(this, table)
+      .replaceAll('<td', () => `<td data-label="${escape(names[cell++ % names.length] ?? '')}"`);
     return `<div class="sk-manual-table" tabindex="0">${html}</div>`;
   };
   page.html = new Marked().parse(markdown, { renderer, async: false });

@@ -9,6 +9,7 @@ import { consoleRoot } from './api/urls';
 import { selectLanguage } from './locales/language';
 import { routes } from './routes';
 import { followTheme } from './shell/theme';
+import './ui/patternfly.css';
 
 followTheme();
 const language = await selectLanguage();

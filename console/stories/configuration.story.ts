@@ -62,13 +62,13 @@ test('each field of the cluster wizard explains wrong input', async ({ page }) =
   await lanName.fill('default');
   await address.fill(node1.address());
   await name.fill('node1');
-  await expect(address).toHaveAccessibleDescription(/every node of a lan has its own address/);
+  await expect(address).toHaveAccessibleDescription(/every node of a lan has its own address/i);
   await expect(name).toHaveAccessibleDescription(/appears twice/);
   await address.fill('10.77.0.99');
   await name.fill('node2');
   await expect(address).toHaveAccessibleDescription(/No answer/);
   await nodeField(page, 1, 1, 'address').fill(node3.address());
-  await expect(page.getByText(/no node of the cluster has an address of this/)).toBeVisible();
+  await expect(page.getByText(/no node of the cluster has an address of this/i)).toBeVisible();
 
   await button(page, 'Advanced (XML)').click();
   const editor = page.getByRole('textbox', { name: 'cluster.xml' });

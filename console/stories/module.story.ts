@@ -23,8 +23,8 @@ test('the timeline explains a switchover and leads to the log', async ({ page })
   await node2.becomes('PRIM Ready');
   await expect(page.locator('[data-node=node2][data-state="PRIM Ready"]')).toBeVisible();
   await node1.becomes('SECOND Ready');
-  await page.getByRole('button', { name: 'node1 became SECOND Ready' }).first().click();
-  const causes = page.getByRole('list', { name: 'What led to SECOND Ready on node1' });
+  await page.getByRole('button', { name: 'node1 became Secondary (SECOND) at' }).first().click();
+  const causes = page.getByRole('list', { name: 'What led to Secondary (SECOND) on node1' });
   await expect(causes).toContainText('swap');
   await review(page, 'module-timeline');
 
@@ -230,7 +230,7 @@ test('each tab says what it can while a node is down', async ({ page }) => {
   };
   for (const [tab, text] of Object.entries(expected)) {
     await openTab(page, tab);
-    await expect(page.locator('.sk-module')).toContainText(text);
+    await expect(page.locator('.sk-module-page')).toContainText(text);
   }
   await expect(page.getByRole('row', { name: 'state.local' })).toContainText('SECOND');
   await review(page, 'module-down');

@@ -41,7 +41,7 @@ test('form and XML are one text, which the product checks', async ({ page }) => 
   await page.getByRole('option', { name: /^timeout/ }).click();
   await editor.pressSequentially('="soon"');
   const findings = page.getByRole('list', { name: 'Errors and warnings' });
-  await expect(findings).toContainText(/Line 9 .*soon/);
+  await expect(findings).toContainText(/Line 9: .*soon/);
   await expect(page.locator('.cm-line', { has: page.locator('.cm-lintRange-error') })).toHaveText(
     '<heart timeout="soon">',
   );

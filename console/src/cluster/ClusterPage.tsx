@@ -142,7 +142,7 @@ function UnconfigureDialog(props: {
       explanation={t('unconfigure.explanation')}
       nodes={status.nodes.map(({ node, heard }) => ({
         node,
-        obstacle: heard ? obstacle(node) : t('unreachable'),
+        obstacle: heard ? obstacle(node) : t('unreachable', { ns: 'common' }),
       }))}
       connected={status.node}
       confirm={(nodes) => t('unconfigure.confirm', { nodes })}

@@ -8,7 +8,7 @@ import { api, result } from '../api/client';
 import type { Schema } from '../api/types';
 import { CodeEditor } from '../editor/CodeEditor';
 import { FindingList } from '../editor/FindingList';
-import type { Finding } from '../editor/positions';
+import type { Finding } from '../editor/findingText';
 import { ConfirmDialog } from '../ui/ConfirmDialog';
 import { ErrorAlert } from '../ui/ErrorAlert';
 import { useDebounced } from '../ui/useDebounced';
@@ -153,7 +153,7 @@ function Lans({ form, onAdd }: { form: FormState; onAdd: () => void }) {
         <Button variant="secondary" icon={<PlusIcon />} onClick={onAdd}>
           {t('edit.addLan')}
         </Button>
-        <span className="sk-subtle">{t('edit.secondLan')}</span>
+        {form.draft.lans.length < 2 && <span className="sk-subtle">{t('edit.secondLan')}</span>}
       </Flex>
     </>
   );

@@ -4,6 +4,7 @@ import PlusIcon from '@patternfly/react-icons/dist/esm/icons/plus-circle-icon';
 import TrashIcon from '@patternfly/react-icons/dist/esm/icons/trash-icon';
 import { useEffect, useEffectEvent } from 'react';
 import { useTranslation } from 'react-i18next';
+import { wordsOf } from '../editor/findingText';
 import { sentence } from '../ui/text';
 import { removeElement, setAttribute } from '../xml/edit';
 import { attributeOf, type XmlElement } from '../xml/read';
@@ -99,8 +100,9 @@ function AttributeField(props: {
     const { finding } =
       form.placed.find(({ field }) => field === fieldKey(element, attribute)) ?? {};
     if (!finding) return props.note;
-    const text = [finding.what, finding.why, finding.correction].filter(Boolean).join('; ');
-    return { variant: finding.severity === 'ERROR' ? 'error' : 'warning', text: sentence(text) };
+    const { what, why, correction } = wordsOf(finding, true);
+    const text = [what, why, correction && t('hint', { ns: 'form', correction })].join(' ');
+    return { variant: finding.severity === 'ERROR' ? 'error' : 'warning', text };
   }
 
   return (

@@ -18,7 +18,8 @@ import { api, result } from '../api/client';
 import type { Schema } from '../api/types';
 import { own } from '../live/cluster';
 import { ErrorAlert } from '../ui/ErrorAlert';
-import { sentence } from '../ui/text';
+import { UnreachableLabel } from '../ui/StateLabel';
+import { capitalized, sentence } from '../ui/text';
 import { Time } from '../ui/Time';
 
 interface Props {
@@ -51,12 +52,12 @@ export function NodeCard({ node, layout, applied, silence }: Props) {
           <Title headingLevel="h2">{node}</Title>
           {isConnected && <Label variant="outline">{t('home.connected')}</Label>}
           {applied?.locked && <Label icon={<LockIcon />}>{t('home.locked')}</Label>}
-          {silence && <Label status="danger">{t('unreachable')}</Label>}
+          {silence && <UnreachableLabel />}
         </Flex>
       </CardTitle>
       <CardBody>
         <Stack hasGutter>
-          {silence && <p>{sentence(silence)}</p>}
+          {silence && <p>{sentence(capitalized(silence))}</p>}
           {applied && (
             <p>
               <Trans t={t} i18nKey="appliedOn" components={{ date: <Time at={applied.time} /> }} />

@@ -1,6 +1,6 @@
 /** The text of a cluster.xml, as the form reads and edits it. */
 import type { Schema } from '../api/types';
-import type { Finding } from '../editor/positions';
+import type { Finding } from '../editor/findingText';
 import { addElement, type NewElement } from '../xml/edit';
 import { attributeOf, find, placeAt, readXml, type XmlElement } from '../xml/read';
 

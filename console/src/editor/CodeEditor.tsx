@@ -9,7 +9,8 @@ import { completionOf } from './completion';
 import './editor.css';
 import { editorExtensions, type Language } from './extensions';
 import { FindingList } from './FindingList';
-import { diagnosticsOf, difference, type Finding, rangeOf } from './positions';
+import type { Finding } from './findingText';
+import { diagnosticsOf, difference, rangeOf } from './positions';
 
 interface Props {
   value: string;

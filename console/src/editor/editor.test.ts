@@ -1,6 +1,7 @@
 import { Text } from '@codemirror/state';
 import { expect, it } from 'vitest';
 import { diffRows } from './diffRows';
+import { wordsOf } from './findingText';
 import { difference, rangeOf } from './positions';
 
 it('marks the word at a finding, even if the text has become shorter', () => {
@@ -29,4 +30,21 @@ it('numbers the lines of a diff and marks the changed words', () => {
     'added 3 port [2]',
     'same 4 z',
   ]);
+});
+
+it('a finding names lines, and a field does not repeat its attribute', () => {
+  const finding = {
+    severity: 'ERROR',
+    line: 21,
+    column: 3,
+    what: "invalid value 'x' for the attribute addr of <to>",
+    why: 'it was already given at 19:27',
+    correction: 'ping it at 2001:0:5::1',
+  } as const;
+  expect(wordsOf(finding).what).toBe("Invalid value 'x' for the attribute addr of <to>.");
+  expect(wordsOf(finding, true)).toEqual({
+    what: "Invalid value 'x'.",
+    why: 'It was already given at line 19.',
+    correction: finding.correction,
+  });
 });

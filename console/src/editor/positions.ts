@@ -1,9 +1,6 @@
 import type { Diagnostic } from '@codemirror/lint';
 import type { Text } from '@codemirror/state';
-import type { Schema } from '../api/types';
-import { sentence } from '../ui/text';
-
-export type Finding = Schema<'ConfigFinding'>;
+import { type Finding, wordsOf } from './findingText';
 
 const SEVERITIES = { ERROR: 'error', WARNING: 'warning', NOTICE: 'info' } as const;
 
@@ -21,10 +18,7 @@ export function diagnosticsOf(doc: Text, findings: readonly Finding[] = []): Dia
     .map((finding) => ({
       ...rangeOf(doc, finding),
       severity: SEVERITIES[finding.severity],
-      message: [finding.what, finding.why, finding.correction]
-        .filter(Boolean)
-        .map(sentence)
-        .join('\n'),
+      message: Object.values(wordsOf(finding)).filter(Boolean).join('\n'),
     }));
 }
 

@@ -11,11 +11,11 @@ import {
 } from '@patternfly/react-core';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { FindingItems } from '../editor/FindingItems';
 import { own } from '../live/cluster';
 import { setAttribute } from '../xml/edit';
 import { attributeOf, commentAbove, type XmlElement } from '../xml/read';
 import { chooseFlow, setField } from './changes';
-import { FindingItems } from './FindingItems';
 import { atField, type Placed } from './findings';
 import { expand, macroBehind, macroName } from './macros';
 import { fallbackOf, flowOf, type ModuleText, writtenIn } from './module';
@@ -64,7 +64,7 @@ export function FormField({ editing, row, field, explained }: Props) {
               {t('required')}
             </HelperTextItem>
           ) : (
-            <FindingItems findings={findings} />
+            <FindingItems findings={findings} isAtField />
           )}
         </HelperText>
       </FormHelperText>

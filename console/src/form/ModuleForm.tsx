@@ -1,10 +1,11 @@
-import { Alert, Form, HelperText } from '@patternfly/react-core';
+import { Alert, Form } from '@patternfly/react-core';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { layoutQuery } from '../api/queries';
-import { FindingItems } from './FindingItems';
-import { elsewhere, type Finding, place } from './findings';
+import { FindingList } from '../editor/FindingList';
+import type { Finding } from '../editor/findingText';
+import { elsewhere, place } from './findings';
 import './form.css';
 import { FormPanel } from './FormPanel';
 import { freeLan, readModule } from './module';
@@ -27,9 +28,7 @@ export function ModuleForm({ text, onChange, findings: reported }: Props) {
     return (
       <Alert variant="warning" isInline component="h2" title={t('unreadable.title')}>
         <p>{t(`unreadable.${module.problem}`, { line: module.line })}</p>
-        <HelperText>
-          <FindingItems findings={reported} withLine />
-        </HelperText>
+        <FindingList findings={reported} />
       </Alert>
     );
   }
@@ -46,9 +45,7 @@ export function ModuleForm({ text, onChange, findings: reported }: Props) {
           component="h2"
           title={t('otherFindings')}
         >
-          <HelperText>
-            <FindingItems findings={others} withLine />
-          </HelperText>
+          <FindingList findings={others} />
         </Alert>
       )}
       {panels.map((panel) => (

@@ -1,10 +1,8 @@
-import type { Schema } from '../api/types';
+import type { Finding } from '../editor/findingText';
 import { attributeOf, placeAt, readXml, type XmlElement } from '../xml/read';
 import { macroName } from './macros';
 import { fieldsOf, type ModuleText, ownerOf, rowsOf, writtenIn } from './module';
 import type { Field, Panel } from './panels';
-
-export type Finding = Schema<'ConfigFinding'>;
 
 /** A finding with its place in the tree. Unlike a column, that stays right while the user types. */
 export interface Placed extends Finding {

@@ -38,7 +38,7 @@ export function ModulePage() {
   return (
     <>
       <PageHeader title={t(`title.${mode ?? 'module'}`, { module })} help={HELP[tab]} />
-      <PageSection className="sk-module" hasBodyWrapper={false}>
+      <PageSection className="sk-module-page" hasBodyWrapper={false}>
         <Loaded
           query={{ data: found, error: found ? null : status.error, refetch: status.refetch }}
         >
@@ -82,8 +82,7 @@ function Frame({ module, view, tab }: { module: string; view?: ModuleView; tab: 
       />
       {context ? (
         <>
-          {' '}
-          <TabLinks {...context} current={tab} />{' '}
+          <TabLinks {...context} current={tab} />
           <Outlet key={isOfNode ? `${module}/${node.name}` : module} context={context} />
         </>
       ) : (

@@ -1,11 +1,11 @@
-import { Alert, Label } from '@patternfly/react-core';
+import { Alert } from '@patternfly/react-core';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { NodeActions } from '../actions/NodeActions';
 import { own } from '../live/cluster';
 import { useLive } from '../live/hooks';
 import { formatDuration } from '../ui/format';
-import { StateLabel } from '../ui/StateLabel';
+import { StateLabel, UnreachableLabel } from '../ui/StateLabel';
 import { sentence } from '../ui/text';
 import { useNow } from '../ui/Time';
 import type { ModuleNode } from './nodes';
@@ -27,22 +27,16 @@ export function NodeCards({ module, nodes, selected, tab }: Props) {
     <ul className="sk-module-nodes" aria-label={t('nodes.label')}>
       {nodes.map(({ name, state, since, isDown }) => (
         <li key={name} data-node={name} data-state={isDown ? 'unreachable' : state}>
-          <div className="sk-module-node">
-            <div className="sk-module-row">
-              <Link
-                to={tabPath(module, name, tab)}
-                aria-current={name === selected ? 'true' : undefined}
-              >
-                {name}
-              </Link>
-              {isDown ? (
-                <Label status="danger">{t('nodes.unreachable')}</Label>
-              ) : (
-                <StateLabel state={state} isStale={isStale} />
-              )}
-            </div>
-            <small className="sk-subtle">{since && <Since time={since} />}</small>
+          <div className="sk-module-node sk-module-row">
+            <Link
+              to={tabPath(module, name, tab)}
+              aria-current={name === selected ? 'true' : undefined}
+            >
+              {name}
+            </Link>
+            {isDown ? <UnreachableLabel /> : <StateLabel state={state} isStale={isStale} />}
           </div>
+          <small className="sk-subtle">{since && <Since time={since} />}</small>
           <NodeActions module={module} node={name} />
         </li>
       ))}
@@ -62,8 +56,8 @@ export function NodeDown({ node, children }: { node: ModuleNode; children: strin
   if (!node.isDown) return null;
   return (
     <Alert variant="warning" isInline component="p" title={t('nodes.down', { node: node.name })}>
-      <p>{children}</p>
       {reason && <p>{t('nodes.reason', { reason: sentence(reason) })}</p>}
+      <p>{children}</p>
     </Alert>
   );
 }

@@ -49,6 +49,10 @@ export function WhatIfTab() {
     setRows([{ ...BLANK, resource }]);
     simulation.mutate(questionOf([{ ...BLANK, resource }], after));
   };
+  const labelOf = (resource: string) => {
+    const { label, id, category } = kindOf(resource);
+    return t(`resources.label.${label}`, { id, category });
+  };
   if (node.isDown) return <NodeDown node={node}>{t('whatif.down')}</NodeDown>;
   return (
     <>
@@ -61,7 +65,7 @@ export function WhatIfTab() {
             size="sm"
             onClick={() => simulateFailure(resource)}
           >
-            {t('whatif.fails', { resource })}
+            {t('whatif.fails', { resource: labelOf(resource) })}
           </Button>
         ))}
       </div>

@@ -57,7 +57,7 @@ export function InstallDialog({ template, nodes, connected, onClose }: Props) {
       confirm={t('install.confirm')}
       command={{
         node: connected,
-        text: commandLine('safekit', 'module', 'install', '-m', module || 'AM', source || 'FILE'),
+        text: commandLine('safekit', 'module', 'install', '-m', module || 'NAME', source || 'FILE'),
       }}
       isDisabled={!isValid || (!template && !isUploadable(file))}
       run={install}

@@ -3,7 +3,7 @@ import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
 import { useState } from 'react';
 import { Trans, useTranslation } from 'react-i18next';
 import { useInstance } from '../live/hooks';
-import { StateLabel } from '../ui/StateLabel';
+import { StateLabel, UnreachableLabel } from '../ui/StateLabel';
 import { sentence } from '../ui/text';
 import { Time } from '../ui/Time';
 import { ConfigDiff } from './ConfigDiff';
@@ -38,7 +38,13 @@ function NodeRow({ module, node }: { module: string; node: NodeModules }) {
       <Td dataLabel={t('table.node')}>{node.node || t('cluster:thisNode')}</Td>
       <Td dataLabel={t('table.state')}>
         <div>
-          {instance ? <StateLabel state={instance.state} isStale={!node.isReachable} /> : '–'}
+          {!node.isReachable ? (
+            <UnreachableLabel />
+          ) : instance ? (
+            <StateLabel state={instance.state} />
+          ) : (
+            '–'
+          )}
         </div>
       </Td>
       <Td dataLabel={t('table.configuration')}>
@@ -55,7 +61,7 @@ function Configuration({ module, node }: { module: string; node: NodeModules }) 
   const [showsDiff, setShowsDiff] = useState(false);
   const config = configOn(node, module);
   const error = node.error ?? config?.error;
-  if (!node.isReachable) return <Label status="danger">{t('cluster:unreachable')}</Label>;
+  if (!node.isReachable) return <span className="sk-subtle">{t('unknown')}</span>;
   if (error) return sentence(error);
   if (!node.modules) return t('common:loading');
   if (!config?.info) return <span className="sk-subtle">{t('notInstalled')}</span>;

@@ -16,14 +16,14 @@ interface Props {
 }
 
 export function RemoveDialog({ action, module, nodes, ...rest }: Props) {
-  const { t } = useTranslation(['modules', 'cluster']);
+  const { t } = useTranslation(['modules', 'common']);
   const live = useLive(({ cluster }) => cluster);
   const isUninstall = action === 'uninstall';
 
   function obstacle(node: NodeModules): string | undefined {
     const config = configOn(node, module);
     const state = own(own(live, node.node)?.modules, module)?.state;
-    if (!node.modules) return t('cluster:unreachable');
+    if (!node.modules) return t('common:unreachable');
     if (!config) return t('notInstalled');
     if (state && !state.startsWith('STOP')) return t('stopFirst', { module });
     if (!isUninstall && config.info && !config.info.active) return t('notApplied');

@@ -28,7 +28,7 @@ export function ErrorPage() {
       action={<Button onClick={() => location.reload()}>{t('reload')}</Button>}
     >
       {isMissingFile ? t('error.missingFile') : t('error.bug')}
-      <Output text={error} />
+      {!isMissingFile && <Output text={error} />}
     </DeadEnd>
   );
 }

@@ -1,11 +1,18 @@
 import { ClipboardCopy } from '@patternfly/react-core';
 import { useTranslation } from 'react-i18next';
+import './ui.css';
 
 /** A command line that can be copied. */
 export function Command({ text }: { text: string }) {
   const { t } = useTranslation();
   return (
-    <ClipboardCopy variant="inline-compact" isCode hoverTip={t('copy')} clickTip={t('copied')}>
+    <ClipboardCopy
+      className="sk-command"
+      variant="inline-compact"
+      isCode
+      hoverTip={t('copy')}
+      clickTip={t('copied')}
+    >
       {text}
     </ClipboardCopy>
   );

@@ -1,8 +1,9 @@
-import { Content, Flex, FlexItem, PageSection, Title } from '@patternfly/react-core';
+import { PageSection, Title } from '@patternfly/react-core';
 import HelpIcon from '@patternfly/react-icons/dist/esm/icons/outlined-question-circle-icon';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
+import './ui.css';
 
 interface Props {
   title: string;
@@ -16,14 +17,12 @@ export function PageHeader({ title, description, help, actions }: Props) {
   return (
     <PageSection>
       <title>{`${title} - SafeKit`}</title>
-      <Flex alignItems={{ default: 'alignItemsCenter' }} gap={{ default: 'gapMd' }}>
-        <FlexItem grow={{ default: 'grow' }}>
-          <Title headingLevel="h1">{title}</Title>
-        </FlexItem>
-        {actions}
+      <div className="sk-header">
+        <Title headingLevel="h1">{title}</Title>
+        {actions && <div className="sk-header-actions">{actions}</div>}
         <HelpLink page={help} />
-      </Flex>
-      {description && <Content component="p">{description}</Content>}
+        {description && <p>{description}</p>}
+      </div>
     </PageSection>
   );
 }
@@ -32,8 +31,9 @@ export function PageHeader({ title, description, help, actions }: Props) {
 export function HelpLink({ page }: { page: string }) {
   const { t } = useTranslation();
   return (
-    <Link to={'/manual/' + page} target="safekit-manual">
-      <HelpIcon /> {t('help')}
+    <Link to={'/manual/' + page} target="safekit-manual" className="sk-help">
+      <HelpIcon />
+      {t('help')}
     </Link>
   );
 }

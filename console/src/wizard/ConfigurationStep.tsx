@@ -8,7 +8,7 @@ import {
 } from '@patternfly/react-core';
 import { useTranslation } from 'react-i18next';
 import { CodeEditor } from '../editor/CodeEditor';
-import type { Finding } from '../editor/positions';
+import type { Finding } from '../editor/findingText';
 import { ModuleForm } from '../form/ModuleForm';
 import { ErrorAlert } from '../ui/ErrorAlert';
 import { exists, savedFile, USERCONFIG, withText } from './draft';
@@ -38,7 +38,11 @@ export function ConfigurationStep({ editing, validation, view, openAt, onView }:
   const onChange = (text: string) => setDraft(withText(draft, saved, USERCONFIG, text));
   return (
     <>
-      <Flex alignItems={{ default: 'alignItemsCenter' }} gap={{ default: 'gapMd' }}>
+      <Flex
+        alignItems={{ default: 'alignItemsCenter' }}
+        gap={{ default: 'gapMd' }}
+        flexWrap={{ default: 'nowrap' }}
+      >
         <ToggleGroup aria-label={t('configuration.view')}>
           {VIEWS.map((each) => (
             <ToggleGroupItem

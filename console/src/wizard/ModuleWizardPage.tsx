@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useParams, useSearchParams } from 'react-router';
 import { sessionQuery } from '../api/queries';
-import type { Finding } from '../editor/positions';
+import type { Finding } from '../editor/findingText';
 import { useLiveQuery } from '../live/hooks';
 import { LeaveGuard } from '../ui/LeaveGuard';
 import { Loaded } from '../ui/Loaded';
@@ -100,7 +100,11 @@ function ModuleWizard({ user, module, saved, refetch }: Props) {
       <PageHeader
         title={t('title', { module })}
         help={HELP[step]}
-        actions={isEdited && <Label isCompact>{t('unsaved')}</Label>}
+        actions={
+          <Label isCompact className={isEdited ? undefined : 'sk-wizard-saved'}>
+            {t('unsaved')}
+          </Label>
+        }
       />
       <PageSection type="wizard" hasBodyWrapper={false} isFilled className="sk-wizard">
         <Wizard

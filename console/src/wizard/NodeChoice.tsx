@@ -5,9 +5,9 @@ import { Link } from 'react-router';
 import type { Schema } from '../api/types';
 import { FindingList } from '../editor/FindingList';
 import { formatList } from '../ui/format';
-import { sentence } from '../ui/text';
 import { NodeRow } from './NodeRow';
 import type { NodeImpact } from './plan';
+import { describeChange } from './settingChange';
 import type { Plan } from './usePlan';
 
 const VARIANTS = {
@@ -83,7 +83,7 @@ function Line({ variant, text }: { variant: 'success' | 'warning' | 'danger'; te
 
 /** `known` are the findings of the connected node, which the page already shows. */
 function Impact({ impact, known = [] }: { impact: NodeImpact; known?: NodeImpact['findings'] }) {
-  const { t } = useTranslation('wizard');
+  const { t } = useTranslation(['wizard', 'form']);
   const switches = SWITCHES.filter((name) => impact.resetSwitches.includes(name));
   const details = impact.effect === 'LIVE' ? impact.liveChanges : impact.reasons;
   return (
@@ -92,7 +92,7 @@ function Impact({ impact, known = [] }: { impact: NodeImpact; known?: NodeImpact
       {details.length > 0 && (
         <List>
           {details.map((text, index) => (
-            <ListItem key={index}>{sentence(text)}</ListItem>
+            <ListItem key={index}>{describeChange(text, t)}</ListItem>
           ))}
         </List>
       )}

@@ -1,7 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { encodeText } from '../api/base64';
 import { api, result } from '../api/client';
-import type { Finding } from '../editor/positions';
+import type { Finding } from '../editor/findingText';
 import { useDebounced } from '../ui/useDebounced';
 import type { Editing } from './useEditing';
 

@@ -161,6 +161,7 @@ function Pager({ filter, page, isFirst, turnTo }: PagerProps) {
     newer.mutate(undefined, {
       onSuccess: ({ lines: [newest], more }) => turnTo(more && newest ? newest.id + 1 : undefined),
     });
+  if (isFirst && !page?.more) return null;
   const look = { variant: 'link', size: 'sm' } as const;
   return (
     <>

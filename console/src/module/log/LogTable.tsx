@@ -1,8 +1,9 @@
 import { Button, Label } from '@patternfly/react-core';
-import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
+import { Tbody, Td, Tr } from '@patternfly/react-table';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Time } from '../../ui/Time';
+import { DataTable } from '../DataTable';
 import type { LogLine } from './log';
 
 const COLORS = {
@@ -29,22 +30,11 @@ export function LogTable({ lines, selected, onSelect }: Props) {
     table.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' });
   }, []);
   return (
-    <Table
+    <DataTable
       ref={table}
-      role="table"
-      variant="compact"
-      gridBreakPoint=""
-      className="sk-module-table"
-      aria-label={t('log.lines')}
+      label={t('log.lines')}
+      columns={[t('column.date'), t('column.origin'), t('column.type'), t('column.message')]}
     >
-      <Thead noWrap>
-        <Tr>
-          <Th>{t('column.date')}</Th>
-          <Th>{t('column.origin')}</Th>
-          <Th>{t('column.type')}</Th>
-          <Th>{t('column.message')}</Th>
-        </Tr>
-      </Thead>
       <Tbody>
         {lines.map(({ id, time, origin, level, text }) => (
           <Tr key={id} aria-current={id === selected || undefined} onClick={() => onSelect(id)}>
@@ -63,6 +53,6 @@ export function LogTable({ lines, selected, onSelect }: Props) {
           </Tr>
         ))}
       </Tbody>
-    </Table>
+    </DataTable>
   );
 }

@@ -1,5 +1,5 @@
 import { Button } from '@patternfly/react-core';
-import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
+import { Tbody, Td, Tr } from '@patternfly/react-table';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -9,6 +9,7 @@ import { Command, commandLine } from '../../ui/Command';
 import { formatBytes } from '../../ui/format';
 import { Loaded } from '../../ui/Loaded';
 import { Time } from '../../ui/Time';
+import { DataTable } from '../DataTable';
 import { useTab } from '../tab';
 
 const PAGE_FILES = 50;
@@ -63,20 +64,10 @@ function FileTable({ contents }: { contents: Schema<'QuarantineContents'> }) {
   const last = Math.min(rows.length, first + PAGE_FILES);
   return (
     <>
-      <Table
-        role="table"
-        variant="compact"
-        gridBreakPoint=""
-        className="sk-module-table"
-        aria-label={t('quarantine.files')}
+      <DataTable
+        label={t('quarantine.files')}
+        columns={[t('column.path'), t('quarantine.content'), t('column.modified')]}
       >
-        <Thead noWrap>
-          <Tr>
-            <Th>{t('column.path')}</Th>
-            <Th>{t('quarantine.content')}</Th>
-            <Th>{t('column.modified')}</Th>
-          </Tr>
-        </Thead>
         <Tbody>
           {rows.slice(first, last).map((row, index) =>
             typeof row === 'string' ? (
@@ -89,7 +80,7 @@ function FileTable({ contents }: { contents: Schema<'QuarantineContents'> }) {
             ),
           )}
         </Tbody>
-      </Table>
+      </DataTable>
       {rows.length > PAGE_FILES && (
         <div className="sk-module-row">
           <span role="status">

@@ -1,9 +1,10 @@
 import { ExpandableSection } from '@patternfly/react-core';
-import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
+import { Tbody, Td, Tr } from '@patternfly/react-table';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { formatBytes, formatMilliseconds } from '../../ui/format';
-import { Time } from '../../ui/Time';
+import { formatBytes, formatMilliseconds, formatTime } from '../../ui/format';
+import { timeZone } from '../../ui/preferences';
+import { DataTable } from '../DataTable';
 import { Chart, type ChartSpec } from './Chart';
 import type { Sample } from './samples';
 
@@ -56,36 +57,27 @@ export function Charts({ samples }: { samples: Sample[] }) {
 
 function SampleTable({ specs, samples }: { specs: ChartSpec[]; samples: Sample[] }) {
   const { t } = useTranslation('module');
+  const utc = timeZone.useValue() === 'utc';
   const columns = specs.flatMap(({ series, format }) =>
     series.map((each) => ({ ...each, format })),
   );
   return (
-    <Table role="table" variant="compact" aria-label={t('replication.table')}>
-      <Thead noWrap>
-        <Tr>
-          <Th>{t('column.time')}</Th>
-          {columns.map(({ label }) => (
-            <Th key={label}>{label}</Th>
-          ))}
-        </Tr>
-      </Thead>
+    <DataTable
+      className="sk-samples"
+      label={t('replication.table')}
+      columns={[t('column.time'), ...columns.map(({ label }) => label)]}
+    >
       <Tbody>
         {samples.toReversed().map((sample) => (
           <Tr key={sample.time}>
-            <Td dataLabel={t('column.time')}>
-              <Time at={sample.time} />
-            </Td>
+            <Td>{formatTime(sample.time, utc).slice(11)}</Td>
             {columns.map(({ figure, label, format }) => {
               const value = sample[figure];
-              return (
-                <Td key={label} dataLabel={label}>
-                  {value === undefined ? '–' : format(value)}
-                </Td>
-              );
+              return <Td key={label}>{value === undefined ? '–' : format(value)}</Td>;
             })}
           </Tr>
         ))}
       </Tbody>
-    </Table>
+    </DataTable>
   );
 }

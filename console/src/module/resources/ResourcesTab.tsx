@@ -1,8 +1,9 @@
 import { Button, ToggleGroup, ToggleGroupItem } from '@patternfly/react-core';
-import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
+import { Tbody, Td, Tr } from '@patternfly/react-table';
 import { useTranslation } from 'react-i18next';
 import { useLive } from '../../live/hooks';
 import { Time } from '../../ui/Time';
+import { DataTable } from '../DataTable';
 import { FromNode } from '../FromNode';
 import { NodeDown } from '../NodeCards';
 import { PanelHint } from '../SidePanel';
@@ -101,21 +102,10 @@ function ResourceTable({ resources, view, text, selected }: TableProps) {
     );
   }
   return (
-    <Table
-      role="table"
-      variant="compact"
-      gridBreakPoint=""
-      className="sk-module-table"
-      aria-label={t('tabs.resources')}
+    <DataTable
+      label={t('tabs.resources')}
+      columns={[t('column.label'), t('column.name'), t('column.value'), t('column.date')]}
     >
-      <Thead noWrap>
-        <Tr>
-          <Th>{t('column.label')}</Th>
-          <Th>{t('column.name')}</Th>
-          <Th>{t('column.value')}</Th>
-          <Th>{t('column.date')}</Th>
-        </Tr>
-      </Thead>
       <Tbody>
         {rows.map(({ name, label, value, time }) => (
           <Tr key={name} aria-current={name === selected || undefined}>
@@ -134,6 +124,6 @@ function ResourceTable({ resources, view, text, selected }: TableProps) {
           </Tr>
         ))}
       </Tbody>
-    </Table>
+    </DataTable>
   );
 }

@@ -1,11 +1,12 @@
 import { Button } from '@patternfly/react-core';
-import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
+import { Tbody, Td, Th, Tr } from '@patternfly/react-table';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { formatTime } from '../../ui/format';
 import { timeZone } from '../../ui/preferences';
-import { StateLabel } from '../../ui/StateLabel';
+import { StateLabel, stateName } from '../../ui/StateLabel';
+import { DataTable } from '../DataTable';
 import { logPath } from '../paths';
 import { useTab } from '../tab';
 import { byDay, type Change } from './timeline';
@@ -25,21 +26,11 @@ export function TimelineTable({ changes }: { changes: Change[] }) {
   const columns = names.length > MAX_COLUMNS ? [''] : names;
   const dayName = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'full', timeZone: 'UTC' });
   return (
-    <Table
-      role="table"
-      variant="compact"
-      gridBreakPoint=""
+    <DataTable
       className="sk-module-table sk-timeline"
-      aria-label={t('tabs.timeline')}
+      label={t('tabs.timeline')}
+      columns={[t('column.time'), ...columns.map((name) => name || t('nodes.label'))]}
     >
-      <Thead noWrap>
-        <Tr>
-          <Th className="sk-timeline-time">{t('column.time')}</Th>
-          {columns.map((name) => (
-            <Th key={name}>{name || t('nodes.label')}</Th>
-          ))}
-        </Tr>
-      </Thead>
       {byDay(changes, utc).map(([day, ofDay]) => (
         <Tbody key={day}>
           <Tr className="sk-timeline-day">
@@ -56,7 +47,7 @@ export function TimelineTable({ changes }: { changes: Change[] }) {
           ))}
         </Tbody>
       ))}
-    </Table>
+    </DataTable>
   );
 }
 
@@ -69,13 +60,15 @@ function Row({ change, columns }: { change: Change; columns: string[] }) {
   const cell = (column: string) => (
     <div className="sk-module-row">
       <strong className={column ? 'sk-timeline-node' : undefined}>{node}</strong>
-      <StateLabel state={state} isPast />
-      <span className="sk-module-row">
+      <span className="sk-timeline-state">
+        <StateLabel state={state} isPast />
+      </span>
+      <span className="sk-module-row sk-timeline-links">
         <Button
           variant="link"
           isInline
           aria-expanded={isOpen}
-          aria-label={t('timeline.whyOf', { node, state, time })}
+          aria-label={t('timeline.whyOf', { node, state: stateName(state), time })}
           onClick={() => setOpen(!isOpen)}
         >
           {t('timeline.why')}

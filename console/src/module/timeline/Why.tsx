@@ -5,6 +5,7 @@ import type { Schema } from '../../api/types';
 import { useLiveQuery } from '../../live/hooks';
 import { Loaded } from '../../ui/Loaded';
 import { Output } from '../../ui/Output';
+import { stateName } from '../../ui/StateLabel';
 import { Time } from '../../ui/Time';
 import { logPath } from '../paths';
 import { useTab } from '../tab';
@@ -34,7 +35,11 @@ export function Why({ change }: { change: Change }) {
           // Older versions send only the text.
           causes?.length ? (
             <>
-              <Entries title={t('timeline.causes', { node, state })} node={node} entries={causes} />
+              <Entries
+                title={t('timeline.causes', { node, state: stateName(state) })}
+                node={node}
+                entries={causes}
+              />
               {peer.length > 0 && (
                 <Entries title={t('timeline.peer', { node })} node={node} entries={peer} />
               )}
