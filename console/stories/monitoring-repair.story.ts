@@ -47,8 +47,8 @@ test('a split brain is the headline, and its remedies repair it', async ({ page 
   await openConsole(page, node1);
   const problems = page.getByRole('region', { name: 'Problems' });
   await lab.cut(node1, node2, 'default');
-  await expect(page.getByText('Heartbeat default Down')).toBeVisible({ timeout: TRANSITION });
-  await expect(page.getByText('Heartbeat flow (private) Up')).toBeVisible();
+  await expect(page.getByText('Heartbeat on default Down')).toBeVisible({ timeout: TRANSITION });
+  await expect(page.getByText('Heartbeat on private (flow) Up')).toBeVisible();
   await expect(page.getByText('can take over, but a heartbeat network is down')).toBeVisible();
 
   await firewall(`ip saddr { ${node1.address('private')}, ${node2.address('private')} }`);

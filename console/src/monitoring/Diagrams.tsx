@@ -101,7 +101,10 @@ function HeartbeatWire(props: { view: ModuleView; heartbeat: Schema<'LayoutHeart
     <Wire
       view={props.view}
       tone={tone}
-      name={t(ident === lan || !lan ? 'heartbeat.title' : 'heartbeat.onLan', { ident, lan })}
+      name={t(ident === lan || !lan ? 'heartbeat.title' : 'heartbeat.onLan', {
+        ident,
+        lan: lan || ident,
+      })}
       state={t(`heartbeat.state.${key}`, { node })}
     />
   );

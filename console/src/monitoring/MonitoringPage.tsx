@@ -9,6 +9,8 @@ import { ErrorAlert } from '../ui/ErrorAlert';
 import { PageHeader } from '../ui/PageHeader';
 import { ModuleList } from './ModuleList';
 import { Problems } from './Problems';
+import { Setup } from './Setup';
+import { isAboutSetup } from './verdict';
 import { VerdictPanel } from './VerdictPanel';
 import './monitoring.css';
 
@@ -37,6 +39,7 @@ function Cluster({ status, isStale }: { status: Schema<'ClusterStatus'>; isStale
       <VerdictPanel status={status} modules={modules} />
       <Problems matters={status.matters} isStale={isStale} />
       {layout.error && !isStale && <ErrorAlert error={layout.error} onRetry={layout.refetch} />}
+      {status.matters.some(isAboutSetup) && <Setup missing={status.node ? 'modules' : 'cluster'} />}
       {modules.length > 0 && <ModuleList modules={modules} />}
     </>
   );

@@ -7,7 +7,7 @@ import { Link } from 'react-router';
 import { NodeControls } from '../actions/NodeActions';
 import { modulePath } from '../actions/offers';
 import { isActive, isChanging, isIn, type ModuleView, type NodeView } from '../live/moduleView';
-import { StateLabel } from '../ui/StateLabel';
+import { StateLabel, stateName, UnreachableLabel } from '../ui/StateLabel';
 import { Ago } from '../ui/Time';
 import { hasDiverged, numberIn } from './links';
 
@@ -53,13 +53,17 @@ export function NodeTile(props: Props) {
         <ServerIcon /> {node}
       </h4>
       <div className="sk-node__state">
-        {!target.isReachable && <Label status="danger">{t('node.unreachable')}</Label>}
-        {(target.isReachable || target.state) && (
+        {target.isReachable ? (
           <StateLabel state={target.state} isStale={isStale(props)} />
+        ) : (
+          <UnreachableLabel />
         )}
       </div>
       <dl className="sk-node__facts">
         <Age {...props} />
+        {!target.isReachable && target.state && (
+          <Fact term={t('node.lastState')}>{stateName(target.state)}</Fact>
+        )}
         <Facts {...props} />
       </dl>
       <div className="sk-page-links">
@@ -76,7 +80,6 @@ export function NodeTile(props: Props) {
 
 /** A node in a row of the list. */
 export function NodeCell(props: Props) {
-  const { t } = useTranslation('monitoring');
   const { view, target } = props;
   const lastHeard = target.unreachableSince ?? view.staleSince;
   return (
@@ -85,7 +88,7 @@ export function NodeCell(props: Props) {
       {target.isReachable ? (
         <StateLabel state={target.state} isStale={isStale(props)} />
       ) : (
-        <Label status="danger">{t('node.unreachable')}</Label>
+        <UnreachableLabel />
       )}
       {lastHeard !== undefined && (
         <span className="sk-subtle">

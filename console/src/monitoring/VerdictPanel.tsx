@@ -93,6 +93,8 @@ function Whereabouts({ status, modules }: Props) {
     module,
     nodes: report?.serving ?? nodeNames(nodes.filter(isActive)),
   }));
+  const heard = status.nodes.filter((each) => each.heard).length;
+  const nowhere = heard === status.nodes.length ? 'notRunning' : 'runsNowhere';
   const places =
     modules.length > NAMED
       ? [
@@ -104,9 +106,8 @@ function Whereabouts({ status, modules }: Props) {
       : running.map(({ module, nodes }) =>
           nodes.length > 0
             ? t('verdict.runsOn', { module, nodes: formatList(nodes) })
-            : t('verdict.runsNowhere', { module }),
+            : t(`verdict.${nowhere}`, { module }),
         );
-  const heard = status.nodes.filter((each) => each.heard).length;
   return (
     <p>
       {places.join(' ')}{' '}

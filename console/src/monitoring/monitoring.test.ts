@@ -63,3 +63,19 @@ test('a heartbeat is judged by both nodes, unless one is stopped', () => {
   expect(beat(hears('down'), { ...hears('up'), link: 'lost' }).key).toBe('down');
   expect(beat(hears('down'), 'STOP NotReady').key).toBe('idle');
 });
+
+test('a missing module is a step of the setup, unless there is a real problem too', () => {
+  const { status } = mirror('STOP NotReady', 'STOP NotReady');
+  const problem = { level: 'attention', module: '', what: '', cause: '', steps: [] };
+  const action = { operation: 'init', module: '', arguments: {} };
+  const setup = { ...problem, steps: [{ when: '', node: '', command: 'safekit init', action }] };
+  const verdictWith = (...matters: typeof status.matters) =>
+    verdictOf({
+      status: { ...status, level: 'attention', modules: [], matters },
+      modules: [],
+      disagreements: [],
+      isStale: false,
+    });
+  expect(verdictWith(setup).key).toBe('setup');
+  expect(verdictWith(setup, problem)).toMatchObject({ key: 'attention', count: 1 });
+});

@@ -34,9 +34,16 @@ export function hasSplitBrain({ mode, nodes }: ModuleView): boolean {
   );
 }
 
+/** That there is no cluster or no module yet. The page explains this in its own words. */
+export function isAboutSetup({ module, steps }: Matter): boolean {
+  return !module && steps.some(({ action }) => action?.operation === 'init');
+}
+
 /** What has a banner is listed again only if there is more to do than to end it. */
 export function problemsOf(matters: Matter[]): Matter[] {
-  return matters.filter(({ suspension, steps }) => !suspension || steps.length > 1);
+  return matters.filter(
+    (each) => !isAboutSetup(each) && (!each.suspension || each.steps.length > 1),
+  );
 }
 
 export interface Verdict {
@@ -49,6 +56,7 @@ export interface Verdict {
     | 'critical'
     | 'attention'
     | 'planned'
+    | 'setup'
     | 'silent'
     | 'checking'
     | 'well';
@@ -86,6 +94,7 @@ export function verdictOf({ status, modules, disagreements, isStale }: Facts): V
     if (idle.length === 0) return { key: 'critical', tone: 'danger' };
     return about(idle.every((each) => each.known) ? 'down' : 'maybeDown', names(idle));
   }
+  if (count === 0 && status.matters.some(isAboutSetup)) return { key: 'setup', tone: 'neutral' };
   if (status.level !== 'well') {
     return { key: count > 0 ? 'attention' : 'planned', tone: 'warning', count };
   }
