@@ -1356,6 +1356,101 @@ paths:
                 $ref: '#/components/schemas/Done'
         default:
           $ref: '#/components/responses/Problem'
+  /modules/{module}/snapshot:
+    get:
+      operationId: getModuleSnapshot
+      tags:
+      - monitoring
+      summary: Write a snapshot to standard output
+      description: The content is the same as that of snapshot, but nothing is written to the disks of the nodes.
+      x-role: Admin
+      x-operation: snapshot download
+      x-command: safekit snapshot download -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: node
+        in: query
+        description: Collect only from these nodes, separated by commas
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The result
+          content:
+            application/zip: {}
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/dump:
+    post:
+      operationId: postModuleDump
+      tags:
+      - monitoring
+      summary: Save a module's current logs and diagnostics on this node
+      description: The dump goes to SAFEVAR/snapshot/modules/AM, where the last five are kept, and becomes part of later snapshots.
+      x-role: Control
+      x-operation: dump
+      x-command: safekit dump -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              additionalProperties: false
+            example: {}
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/SavedFiles'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
   /modules/{module}/actions/start:
     post:
       operationId: postModuleActionsStart
@@ -8871,6 +8966,22 @@ components:
       - mode
       - role
       - backup
+    SavedFiles:
+      type: object
+      properties:
+        path:
+          type: string
+        size:
+          type: integer
+          format: int64
+        missing:
+          type: array
+          items:
+            type: string
+      required:
+      - path
+      - size
+      - missing
     ScriptLog:
       type: object
       properties:

@@ -22,5 +22,6 @@ module safekit.api {
     exports safekit.api.notification;
     exports safekit.api.replication;
     exports safekit.api.event;
+    exports safekit.api.support;
     exports safekit.api.web;
 }

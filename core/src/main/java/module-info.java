@@ -45,6 +45,7 @@ module safekit.core {
     exports safekit.core.script;
     exports safekit.core.snmp;
     exports safekit.core.status;
+    exports safekit.core.support;
     exports safekit.core.upgrade;
     exports safekit.core.volume;
     exports safekit.core.web;

@@ -11,10 +11,6 @@ import safekit.core.config.Spelling;
 
 /** Finds the operations of the catalog that can be typed as commands. */
 final class Commands {
-    /** Commands of SafeKit 8 that this version lacks. They get a message of their own. */
-    private static final List<String> UNAVAILABLE =
-            List.of("logsave", "dump", "snapshot");
-
     private static final int MAX_NAME_WORDS = 3;
 
     private Commands() {}
@@ -101,16 +97,5 @@ final class Commands {
 
     private static String quoted(List<String> names) {
         return names.stream().map(name -> "'" + name + "'").collect(Collectors.joining(", "));
-    }
-
-    /** The command of SafeKit 8 that the arguments name, if this version lacks it. */
-    static @Nullable String unavailable(List<String> arguments) {
-        for (int count = 1; count <= Math.min(2, arguments.size()); count++) {
-            String name = String.join(" ", arguments.subList(0, count));
-            if (UNAVAILABLE.contains(name) && Catalog.find(name) == null) {
-                return name;
-            }
-        }
-        return null;
     }
 }

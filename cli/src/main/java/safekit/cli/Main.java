@@ -131,11 +131,6 @@ public final class Main {
             System.err.print(useSnmpd(obsolete, safe));
             return FAILURE;
         }
-        String unavailable = Commands.unavailable(command);
-        if (unavailable != null) {
-            System.err.println("Error: " + unavailable + " is not available in this version");
-            return FAILURE;
-        }
         Operation<?> operation = Commands.find(command);
         List<String> words = new ArrayList<>(List.of(operation.name()));
         words.addAll(new Usage(operation).read(command, System.getenv()));
@@ -170,6 +165,9 @@ public final class Main {
         String urls = OnNodes.urls(arguments);
         if (urls != null && OtherCluster.isNamed(urls, var)) {
             return OtherCluster.ofThisProcess(safe).run(urls, operation, words);
+        }
+        if (Collector.runs(operation, arguments)) {
+            return Collector.run(safe, var, request(operation, words));
         }
         if (words.remove(Syntax.WATCH.key() + "=on")) {
             return new StatusWatch(StatusWatch.Style.of(json, terminal), System.out, System.err)

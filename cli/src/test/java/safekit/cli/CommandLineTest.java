@@ -97,8 +97,6 @@ class CommandLineTest {
         assertThat(usage.code()).isEqualTo(2);
         assertThat(usage.err()).startsWith("Error: start: ").contains("usage: safekit start -m AM");
         assertThat(safekit("strat", "-m", "a").err()).contains("there is no command 'strat'");
-        assertThat(safekit("dump", "-m", "a"))
-                .isEqualTo(new Result(1, "", "Error: dump is not available in this version\n"));
     }
 
     @Test

@@ -151,13 +151,6 @@ class CommandsPageTest {
         }
     }
 
-    @Test
-    void what_is_called_missing_is_missing() throws IOException {
-        assertThat(rows("coming-from-safekit-8.md", "not available").flatMap(row -> codes(row[0])))
-                .contains("snapshot")
-                .allSatisfy(each -> assertThat(Commands.unavailable(words(each))).isEqualTo(each));
-    }
-
     private static String exitCodes(String command) throws IOException {
         return rows("exit codes of")
                 .filter(row -> code(row[0]).equals(command))
@@ -165,15 +158,11 @@ class CommandsPageTest {
                 .orElseThrow()[1];
     }
 
+    /** The cells of all tables of the page whose first column has this title. */
     private static Stream<String[]> rows(String title) throws IOException {
-        return rows("commands.md", title);
-    }
-
-    /** The cells of all tables of a page whose first column has this title. */
-    private static Stream<String[]> rows(String page, String title) throws IOException {
         var rows = new ArrayList<String[]>();
         boolean inside = false;
-        for (String line : Files.readAllLines(ROOT.resolve("docs/manual").resolve(page))) {
+        for (String line : Files.readAllLines(ROOT.resolve("docs/manual/commands.md"))) {
             if (!line.startsWith("|")) {
                 inside = false;
             } else if (line.startsWith("| " + title + " |")) {
@@ -188,10 +177,6 @@ class CommandsPageTest {
     /** The text between backquotes, without the escapes that a table needs. */
     private static String code(String cell) {
         return cell.substring(cell.indexOf('`') + 1, cell.lastIndexOf('`')).replace("\\|", "|");
-    }
-
-    private static Stream<String> codes(String cell) {
-        return Pattern.compile("`([^`]+)`").matcher(cell).results().map(found -> found.group(1));
     }
 
     private static List<String> words(String line) {

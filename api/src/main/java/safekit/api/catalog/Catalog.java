@@ -16,6 +16,7 @@ public final class Catalog {
         add(EventOperations.SUBJECT);
         add(MetricsOperations.SUBJECT);
         add(NotificationOperations.SUBJECT);
+        add(SupportOperations.SUBJECT);
         add(ControlOperations.SUBJECT);
         add(JobOperations.SUBJECT);
         add(MaintenanceOperations.SUBJECT);

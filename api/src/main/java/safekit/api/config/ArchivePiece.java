@@ -4,7 +4,7 @@ import safekit.api.Printer;
 import safekit.api.Result;
 
 /**
- * A piece of a {@code .safe} file.
+ * A piece of a {@code .safe} file or of a snapshot.
  *
  * @param size of the whole file, so that a client can tell whether its download is complete
  */

@@ -53,6 +53,7 @@ import safekit.node.admin.supervision.Endings;
 import safekit.node.admin.supervision.ModuleStates;
 import safekit.node.admin.supervision.Stops;
 import safekit.node.admin.supervision.Supervisor;
+import safekit.node.admin.support.SupportHandlers;
 import safekit.node.admin.table.LocalModules;
 import safekit.node.admin.topology.LocalClusterChange;
 import safekit.node.admin.topology.Topology;
@@ -93,6 +94,7 @@ record HandlerParts(
         new VersionHandlers(modules).register(handlers);
         new UpgradeHandlers(home, local, bootStarts::awaits).register(handlers);
         new ProcessHandlers(home).register(handlers);
+        new SupportHandlers(home).register(handlers);
     }
 
     void registerMetrics(Handlers handlers, EventBus events, HealthParts health, DrainMark drain) {

@@ -135,6 +135,11 @@ public final class FileTree {
         }
     }
 
+    /** Blocks while the directory's file system is frozen, without creating anything in it. */
+    public static void awaitThaw(Path directory) {
+        boolean _ = directory.toFile().setLastModified(System.currentTimeMillis());
+    }
+
     /** Returns when the content of this file is on the disk. */
     public static void sync(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
+import safekit.api.catalog.SupportOperations;
 import safekit.core.local.LocalMessage.Output;
 import safekit.node.local.LocalServer;
+import safekit.node.local.ThreadDumps;
 import safekit.node.order.WatchWords;
 
 /** The socket on which a module answers safeadmin: SAFEUSERVAR/module.sock, for root only. */
@@ -26,6 +28,10 @@ final class ModuleSocket {
                 (request, caller) -> {
                     if (WatchWords.isWatch(request.arguments())) {
                         feed.watch(request.arguments(), caller);
+                        return 0;
+                    }
+                    if (request.arguments().equals(List.of(SupportOperations.THREADS.name()))) {
+                        caller.line(String.join("\n", ThreadDumps.ofThisProcess().lines()));
                         return 0;
                     }
                     Requests.Answer answer = requests.apply(request.arguments());

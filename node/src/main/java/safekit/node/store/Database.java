@@ -265,7 +265,7 @@ final class Database implements AutoCloseable {
      * would release SQLite's locks. If that fails, the write that follows reports the cause.
      */
     static void awaitThaw(Path file) {
-        boolean _ = FileTree.parent(file).toFile().setLastModified(System.currentTimeMillis());
+        FileTree.awaitThaw(FileTree.parent(file));
     }
 
     private void apply(List<Change> batch) throws SQLException {

@@ -4,12 +4,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import safekit.api.Arguments;
 import safekit.api.catalog.EventOperations;
 import safekit.api.event.LogPage;
 import safekit.api.monitoring.LogMessage;
+import safekit.core.support.Csv;
 import safekit.web.daemon.DaemonCall;
 import safekit.web.daemon.Safeadmin;
 import safekit.web.http.Exchange;
@@ -65,23 +64,13 @@ final class LogDownload {
     }
 
     private static String row(LogMessage line) {
-        return Stream.of(
+        return Csv.row(
+                List.of(
                         line.id(),
                         line.time(),
                         line.level(),
                         line.origin(),
                         line.key(),
-                        line.text())
-                .map(value -> cell(String.valueOf(value)))
-                .collect(Collectors.joining(",", "", "\r\n"));
-    }
-
-    /**
-     * An apostrophe keeps a spreadsheet from running the text as a formula. Some spreadsheets also
-     * start a cell after a semicolon, in spite of the quotes.
-     */
-    private static String cell(String value) {
-        String text = value.replaceAll("\\p{Cc}", " ").replaceAll("(^|;)([ \"]*[=+@-])", "$1'$2");
-        return "\"" + text.replace("\"", "\"\"") + "\"";
+                        line.text()));
     }
 }

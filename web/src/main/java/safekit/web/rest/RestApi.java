@@ -8,8 +8,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import safekit.api.Arguments;
 import safekit.api.Operation;
 import safekit.api.Problem.Code;
+import safekit.api.catalog.SupportOperations;
 import safekit.api.config.ArchivePiece;
 import safekit.api.config.FileContent;
 import safekit.api.web.GatewayOperations;
@@ -180,13 +182,22 @@ public final class RestApi {
         }
     }
 
+    private static String archiveName(Arguments<?> arguments) {
+        if (!arguments.operation().equals(SupportOperations.DOWNLOAD)) {
+            return arguments.moduleName() + ".safe";
+        }
+        String node = arguments.text(SupportOperations.NODE);
+        String prefix = node.matches("[\\w.-]+") ? node + "_" : "";
+        return "snapshot_" + prefix + arguments.moduleName() + ".zip";
+    }
+
     private void sendArchive(Exchange exchange, ApiRequest request)
             throws HttpProblem, IOException {
         try (DaemonCall call = call(exchange, request)) {
             for (byte[] item = call.nextItem(); item != null; item = call.nextItem()) {
                 ArchivePiece piece = Json.readAnswer(ArchivePiece.class, item);
                 if (!exchange.hasResponded()) {
-                    exchange.setFileName(request.arguments().moduleName() + ".safe");
+                    exchange.setFileName(archiveName(request.arguments()));
                     exchange.setHeader("Content-Length", Long.toString(piece.size()));
                 }
                 exchange.write("application/zip", piece.content());

@@ -11,9 +11,9 @@ import safekit.api.Parameter;
 import safekit.api.catalog.EventOperations;
 import safekit.api.catalog.InitOperations;
 import safekit.api.catalog.JobOperations;
-import safekit.api.catalog.ModuleFileOperations;
 import safekit.api.catalog.ModuleOperations;
 import safekit.api.catalog.MonitoringOperations;
+import safekit.api.config.ArchivePiece;
 import safekit.api.config.FileContent;
 import safekit.api.web.Envelope;
 
@@ -90,7 +90,7 @@ public record Route(
         JOB_STATUS,
         /** Server-Sent Events. */
         EVENTS,
-        /** A .safe file. */
+        /** A .safe file or a snapshot. */
         ARCHIVE,
         /** A file as JSON or as it is. */
         FILE,
@@ -134,7 +134,7 @@ public record Route(
 
     public Style style() {
         if (operation.kind() == Operation.Kind.STREAM) {
-            return operation.equals(ModuleFileOperations.DOWNLOAD) ? Style.ARCHIVE : Style.EVENTS;
+            return operation.resultType() == ArchivePiece.class ? Style.ARCHIVE : Style.EVENTS;
         }
         if (operation.isJob()) {
             return Style.JOB;

@@ -78,6 +78,7 @@ public final class Routes {
             GET    /modules/{module}/log/stream           | logview
             GET    /modules/{module}/log/{id}/output      | history script
             POST   /modules/{module}/clean                | clean
+            GET    /modules/{module}/snapshot             | snapshot download
             POST   /modules/{module}/whatif               | whatif
             POST   /modules/{module}/rfssync/external-unchecked | rfssync -d
             GET    /actions                               | job list

@@ -81,6 +81,13 @@ public final class History {
         return name.substring(module.name().length() + 1, name.length() - ".safe".length());
     }
 
+    /** The saved configurations, newest first. */
+    public List<SavedConfiguration> saved(ModuleHome module) throws IOException {
+        return files(module).stream()
+                .map(file -> new SavedConfiguration(date(module, file), file))
+                .toList();
+    }
+
     /** The date and author of each saved configuration, newest first. */
     public ConfigHistory list(ModuleHome module) throws IOException {
         var entries = new ArrayList<ConfigHistory.Entry>();

@@ -1,19 +1,11 @@
 package safekit.node.admin.install;
 
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
-import safekit.api.Problem;
-import safekit.node.disk.DurableFile;
 import safekit.node.disk.FileTree;
 import safekit.node.home.Home;
 
@@ -46,38 +38,7 @@ public final class TemporaryArchive implements AutoCloseable {
      */
     public void saveAs(Path target, @Nullable UserPrincipal owner)
             throws IOException, CommandFailed {
-        create(target);
-        boolean saved = false;
-        try {
-            try (OutputStream out = Files.newOutputStream(target, LinkOption.NOFOLLOW_LINKS)) {
-                Files.copy(file, out);
-            }
-            FileTree.sync(target);
-            DurableFile.syncDirectory(FileTree.parent(target));
-            if (owner != null) {
-                Files.getFileAttributeView(
-                                target, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
-                        .setOwner(owner);
-            }
-            saved = true;
-        } finally {
-            if (!saved) {
-                Files.deleteIfExists(target);
-            }
-        }
-    }
-
-    private static void create(Path target) throws IOException, CommandFailed {
-        var mode = PosixFilePermissions.fromString("rw-------");
-        try {
-            Files.createFile(target, PosixFilePermissions.asFileAttribute(mode));
-        } catch (FileAlreadyExistsException exists) {
-            throw new CommandFailed(Problem.Code.CONFLICT, target + " already exists")
-                    .advise("remove it first, or give another name");
-        } catch (NoSuchFileException missing) {
-            throw new CommandFailed(Problem.Code.NOT_FOUND, target + " cannot be created")
-                    .because("there is no directory " + FileTree.parent(target));
-        }
+        ExportedFile.write(target, owner, out -> Files.copy(file, out));
     }
 
     /** Stores the file that a network client has sent, unless it unpacks to too much data. */

@@ -79,6 +79,21 @@ public final class Dispatcher {
         return runHere(call, response);
     }
 
+    /** Answers a request in a child process, whose parent has authorized and audited it. */
+    public static int runDelegated(Handlers handlers, Request request, Answer answer) {
+        Arguments<?> arguments;
+        try {
+            arguments = parse(request.arguments());
+        } catch (CommandFailed unreadable) {
+            answer.error("Error: " + unreadable.sentence());
+            return unreadable.exitCode();
+        }
+        var caller = new Caller(request.user(), Role.ADMIN, Caller.Origin.LOCAL);
+        var response = new Response(answer, arguments);
+        var call = new Call(arguments, caller, request.directory(), Map.of(), response);
+        return run(handlers, call, response);
+    }
+
     /** Answers with the failure, and logs it if the operation is audited. */
     public int refuse(Caller caller, Arguments<?> arguments, Answer answer, CommandFailed why) {
         // The log must name the real caller, not one that the refused request claims to be.
@@ -102,7 +117,7 @@ public final class Dispatcher {
             return audited(call, () -> response.failure(refused));
         }
         if (!isJob) {
-            return audited(call, () -> run(call, response));
+            return audited(call, () -> run(handlers, call, response));
         }
         Job job = jobs.start(call.operation().name(), call.arguments().moduleName(), call.author());
         if (call.has(Common.DETACH)) {
@@ -167,7 +182,7 @@ public final class Dispatcher {
         return code;
     }
 
-    private int run(Call call, Response response) {
+    private static int run(Handlers handlers, Call call, Response response) {
         try {
             return attempt(
                     call,

@@ -154,7 +154,7 @@ public record LogHandlers(Modules modules, Supervisor supervisor, Records record
         return found;
     }
 
-    private static StateExplanation explain(String module, ModuleLog.Transition found) {
+    public static StateExplanation explain(String module, ModuleLog.Transition found) {
         List<Chain.Line> chain = lines(found.chain());
         List<Chain.Line> remote = lines(found.remote());
         Chain.Account account = Chain.account(found.state(), chain, remote);

@@ -1,0 +1,128 @@
+package safekit.node.admin.support;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import safekit.api.Arguments;
+import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.Problem.Code;
+import safekit.api.catalog.SupportOperations;
+import safekit.node.admin.install.Modules;
+import safekit.node.home.Home;
+import safekit.node.local.MessageChannel;
+
+/** Collects the parts of all nodes at the same time, and packs them into one zip file. */
+final class Snapshot {
+    /** Leaves time to pack and write the file within 30 seconds. */
+    private static final Duration TO_COLLECT = Duration.ofSeconds(24);
+
+    private static final Duration TO_READ_CLUSTER = Duration.ofSeconds(10);
+    private static final long MAX_BYTES = 128 << 20;
+
+    private final Home home;
+    private final String module;
+    private final Path scratch;
+    private final boolean keepDump;
+    private final AtomicLong size = new AtomicLong();
+    private final List<String> warnings = new ArrayList<>();
+
+    /** A zip file, and what it lacks. */
+    @SuppressWarnings("ArrayRecordComponent") // Only written out, never compared.
+    record Result(byte[] zip, List<String> warnings) {}
+
+    /**
+     * @param keepDump whether each node also saves its new dump
+     */
+    Snapshot(Home home, String module, Path scratch, boolean keepDump) {
+        this.home = home;
+        this.module = module;
+        this.scratch = scratch;
+        this.keepDump = keepDump;
+    }
+
+    /**
+     * Fails only if no node delivers anything.
+     *
+     * @param selection names nodes as {@code -H} does; null for all
+     */
+    Result collect(@Nullable String selection) throws IOException, CommandFailed {
+        Deadline deadline = Deadline.after(TO_COLLECT);
+        Nodes nodes = nodes();
+        var parts = new LinkedHashMap<String, Deadline.Pending<Result>>();
+        for (String node : nodes.select(selection)) {
+            parts.put(node, deadline.start(() -> withinLimit(part(nodes, node))));
+        }
+        var archive = new Archive();
+        var failures = new LinkedHashMap<String, CommandFailed>();
+        for (Map.Entry<String, Deadline.Pending<Result>> each : parts.entrySet()) {
+            String node = each.getKey();
+            String directory = "snapshot_%s_%s/%s/".formatted(node, module, module);
+            try {
+                Result part = each.getValue().await();
+                archive.addAll(directory, part.zip());
+                part.warnings().forEach(warning -> warnings.add(node + ": " + warning));
+            } catch (CommandFailed failed) {
+                failures.put(node, failed);
+                warnings.add(
+                        "nothing was collected from %s: %s".formatted(node, failed.sentence()));
+                archive.add(
+                        directory + DumpFiles.MISSING,
+                        "FAILED   everything: " + failed.sentence() + "\n");
+            }
+        }
+        if (failures.size() == parts.size()) {
+            throw failures.getOrDefault(nodes.own(), failures.firstEntry().getValue());
+        }
+        return new Result(archive.finish(), warnings);
+    }
+
+    private Nodes nodes() throws IOException {
+        try {
+            return Deadline.after(TO_READ_CLUSTER).run(() -> Nodes.load(home));
+        } catch (CommandFailed failed) {
+            warnings.add("the other nodes are unknown: " + failed.sentence());
+            return Nodes.alone(home);
+        }
+    }
+
+    private Result part(Nodes nodes, String node) throws IOException, CommandFailed {
+        if (node.equals(nodes.own())) {
+            return NodeSnapshot.collect(new Modules(home).required(module), scratch, keepDump);
+        }
+        Arguments<?> request =
+                SupportOperations.NODE_SNAPSHOT
+                        .arguments()
+                        .with(Common.MODULE, module)
+                        .with(SupportOperations.KEEP_DUMP, keepDump);
+        try (MessageChannel channel = nodes.connect(node)) {
+            Nodes.Reply reply = Nodes.ask(channel, request.words());
+            if (reply.code() != 0) {
+                throw reply.failure();
+            }
+            return new Result(
+                    reply.out().toByteArray(),
+                    reply.errors()
+                            .lines()
+                            .map(line -> line.replaceFirst("^Warning: ", ""))
+                            .toList());
+        }
+    }
+
+    private Result withinLimit(Result part) throws CommandFailed {
+        if (size.addAndGet(part.zip().length) > MAX_BYTES) {
+            throw new CommandFailed(
+                            Code.TOO_LARGE,
+                            "the snapshot has reached its limit of %d MiB"
+                                    .formatted(MAX_BYTES >> 20))
+                    .advise("take another one with --node");
+        }
+        return part;
+    }
+}
