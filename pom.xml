@@ -17,6 +17,7 @@
     <module>node</module>
     <module>cli</module>
     <module>web</module>
+    <module>notifier</module>
     <module>lab</module>
     <module>bench</module>
     <module>house</module>

@@ -165,6 +165,7 @@ class TidyTest {
                         "replication",
                         "node",
                         "cli",
+                        "notifier",
                         "lab",
                         "bench")) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(part).resolve("src"))) {

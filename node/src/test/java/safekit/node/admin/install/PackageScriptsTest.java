@@ -128,7 +128,7 @@ class PackageScriptsTest {
                     .containsExactly(
                             "safekit shutdown",
                             "safekit rfs open -m db",
-                            "systemctl stop safewebserver.service safeadmin.service",
+                            "systemctl stop safewebserver.service safeadmin.service safenotif.service",
                             "systemctl --quiet disable safewebserver.service safeadmin.service",
                             "firewallcfg close");
             assertThat(daemon.isAlive()).isFalse();

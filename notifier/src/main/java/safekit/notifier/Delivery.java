@@ -1,0 +1,255 @@
+package safekit.notifier;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import safekit.core.notification.Batch;
+import safekit.core.notification.Digest;
+import safekit.core.notification.Notification;
+import safekit.core.notification.Spool;
+import safekit.core.notification.Spool.Progress;
+import safekit.core.notification.Target;
+
+/**
+ * Delivers the queue to one target on a thread of its own: in order, and at least once, because the
+ * progress is stored only after the target has accepted a message.
+ */
+final class Delivery {
+    private static final long FIRST_RETRY_MILLIS = 1000;
+    private static final long MAX_RETRY_MILLIS = 60_000;
+    private static final long IDLE_MILLIS = 3_600_000;
+    private static final long KEEPALIVE_CHECK_MILLIS = 5000;
+
+    /** safeadmin confirms the problems twice a minute. After this time it counts as dead. */
+    private static final Duration MAX_STATUS_AGE = Duration.ofSeconds(90);
+
+    private final SpoolFiles files;
+    private final Spool.Subscription subscription;
+    private final Opener opener;
+    private final Semaphore wakeUps = new Semaphore(0);
+    private final Thread thread;
+    private volatile @Nullable Wanted wanted;
+
+    // Used by the thread only.
+    private final List<Long> sentMillis = new ArrayList<>();
+    private final List<Notification> pending = new ArrayList<>();
+    private @Nullable Wanted current;
+    private @Nullable Channel channel;
+    private Progress progress;
+    private @Nullable Progress stored;
+    private long readThrough;
+    private long retryMillis;
+    private long nextAttempt = System.nanoTime();
+    private long nextKeepalive = System.nanoTime();
+
+    @FunctionalInterface
+    interface Opener {
+        Channel open(Target target) throws IOException;
+    }
+
+    private record Wanted(Target target, String node) {}
+
+    Delivery(SpoolFiles files, Spool.Subscription subscription, String node, Opener opener) {
+        this.files = files;
+        this.subscription = subscription;
+        this.opener = opener;
+        wanted = new Wanted(subscription.target(), node);
+        progress = files.progress(subscription);
+        thread = Thread.ofPlatform().name(subscription.target().name()).unstarted(this::run);
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    void wake() {
+        wakeUps.release();
+    }
+
+    void change(Target target, String node) {
+        var next = new Wanted(target, node);
+        if (!next.equals(wanted)) {
+            wanted = next;
+            wake();
+        }
+    }
+
+    /** Ends the thread after the attempt that it is making, and deletes the progress. */
+    void remove() {
+        wanted = null;
+        wake();
+    }
+
+    private void run() {
+        try {
+            for (Wanted now = wanted; now != null; now = wanted) {
+                boolean _ = wakeUps.tryAcquire(turn(now), TimeUnit.MILLISECONDS);
+                wakeUps.drainPermits();
+            }
+            closeChannel();
+            files.forget(subscription);
+        } catch (IOException e) {
+            files.log(name() + ": " + Failures.describe(e));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private String name() {
+        return subscription.target().name();
+    }
+
+    /** Sends at most one message. Returns the milliseconds until there may be more to do. */
+    long turn(Target target, String node) {
+        return turn(new Wanted(target, node));
+    }
+
+    private long turn(Wanted now) {
+        if (!now.equals(current)) {
+            current = now;
+            closeChannel();
+            retryMillis = 0;
+            nextAttempt = System.nanoTime();
+            rewind();
+        }
+        long wait;
+        try {
+            wait = attempt(now);
+        } catch (IOException | RuntimeException e) {
+            wait = fail(Failures.describe(e));
+        }
+        store();
+        return wait;
+    }
+
+    private void rewind() {
+        pending.clear();
+        readThrough = progress.delivered();
+    }
+
+    private long attempt(Wanted now) throws IOException {
+        SpoolFiles.Backlog backlog = files.read(readThrough, now.target().selection());
+        pending.addAll(backlog.events());
+        readThrough = backlog.through();
+        long pause = TimeUnit.NANOSECONDS.toMillis(nextAttempt - System.nanoTime());
+        if (pause > 0) {
+            return pause;
+        }
+        // Opened in advance, because decrypting the secrets would delay an urgent message.
+        if (channel == null) {
+            channel = opener.open(now.target());
+            if (pending.isEmpty()) {
+                progress = new Progress(readThrough, 0, progress.lastSuccess(), null, null);
+            }
+        }
+        if (pending.isEmpty()) {
+            return keepalive(now, channel);
+        }
+        long time = System.currentTimeMillis();
+        Batch batch = Batch.next(now.target(), pending, sentMillis, time);
+        if (batch.dueMillis() > time) {
+            return batch.dueMillis() - time;
+        }
+        send(channel, new Digest(batch.events(), files.problems().problems()));
+        pending.removeIf(each -> each.sequence() <= batch.last().sequence());
+        sentMillis.add(time);
+        if (sentMillis.size() > Batch.FLOOD_MESSAGES) {
+            sentMillis.removeFirst();
+        }
+        files.log("%s: delivered up to event %d".formatted(name(), batch.last().sequence()));
+        return 0;
+    }
+
+    private long keepalive(Wanted now, Channel open) throws IOException {
+        int seconds = now.target().keepaliveSeconds();
+        long left = TimeUnit.NANOSECONDS.toMillis(nextKeepalive - System.nanoTime());
+        if (seconds == 0 || left > 0) {
+            return seconds == 0 ? IDLE_MILLIS : Math.min(left, seconds * 1000L);
+        }
+        Spool.Problems status = files.problems();
+        long age = System.currentTimeMillis() - status.checkedMillis();
+        // A failing keepalive is a problem itself, which only another attempt can end.
+        if (age > MAX_STATUS_AGE.toMillis() || !status.wellApartFromNotifications()) {
+            return KEEPALIVE_CHECK_MILLIS;
+        }
+        var event =
+                Notification.of(
+                        Notification.KEEPALIVE,
+                        UUID.randomUUID().toString(),
+                        OffsetDateTime.now(ZoneId.systemDefault()),
+                        now.node(),
+                        "All is well");
+        send(open, new Digest(List.of(event), status.problems()));
+        nextKeepalive = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+        return 0;
+    }
+
+    private void send(Channel open, Digest message) throws IOException {
+        String refusal = open.send(message);
+        retryMillis = 0;
+        progress = new Progress(progress.delivered(), 0, SpoolFiles.now(), null, null);
+        if (refusal != null) {
+            noteError(refusal);
+        }
+    }
+
+    private long fail(String error) {
+        noteError(error);
+        retryMillis = Math.clamp(2 * retryMillis, FIRST_RETRY_MILLIS, MAX_RETRY_MILLIS);
+        nextAttempt = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(retryMillis);
+        // The queue is bounded, so reading it again bounds what is kept here.
+        if (pending.size() > Spool.CAPACITY) {
+            rewind();
+        }
+        return retryMillis;
+    }
+
+    private void noteError(String error) {
+        if (!error.equals(progress.error())) {
+            files.log(name() + ": " + error);
+        }
+        String since = Objects.requireNonNullElse(progress.failingSince(), SpoolFiles.now());
+        progress = new Progress(progress.delivered(), 0, progress.lastSuccess(), since, error);
+    }
+
+    /** A full disk does not stop the deliveries; they would only be repeated after a restart. */
+    private void store() {
+        progress =
+                new Progress(
+                        pending.isEmpty() ? readThrough : before(pending.getFirst()),
+                        pending.size(),
+                        progress.lastSuccess(),
+                        progress.failingSince(),
+                        progress.error());
+        try {
+            if (!progress.equals(stored)) {
+                files.store(subscription, progress);
+                stored = progress;
+            }
+        } catch (IOException e) {
+            files.log("%s: the progress cannot be stored: %s".formatted(name(), e));
+        }
+    }
+
+    /** The position must stay before a gap until its notice is delivered. */
+    private long before(Notification next) {
+        return next.type().equals(Notification.DROPPED)
+                ? progress.delivered()
+                : next.sequence() - 1;
+    }
+
+    private void closeChannel() {
+        if (channel != null) {
+            channel.close();
+            channel = null;
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package safekit.notifier;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.net.http.HttpTimeoutException;
+import java.nio.channels.UnresolvedAddressException;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertificateException;
+import java.util.Objects;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
+import safekit.core.web.ExternalText;
+
+/** Words the causes of failed deliveries. */
+final class Failures {
+    private Failures() {}
+
+    /** One short line. */
+    static String describe(Exception failure) {
+        boolean worded = failure.getClass() == IOException.class;
+        String text = worded ? String.valueOf(failure.getMessage()) : failure.toString();
+        return ExternalText.printable(text.strip().replaceAll("\\s+", " "));
+    }
+
+    /** A failure to talk to a server, by the most telling of its causes. */
+    static IOException ofServer(String server, Throwable failure) {
+        String reason = null;
+        Throwable innermost = failure;
+        for (Throwable each = failure; each != null; each = each.getCause()) {
+            innermost = each;
+            reason =
+                    switch (each) {
+                        case UnknownHostException _, UnresolvedAddressException _ ->
+                                "the host name cannot be resolved";
+                        case SocketTimeoutException _, HttpTimeoutException _, TimeoutException _ ->
+                                "no answer within %d s".formatted(Channel.TIMEOUT.toSeconds());
+                        case ConnectException e ->
+                                Objects.requireNonNullElse(
+                                        e.getMessage(),
+                                        "the connection is refused or has no route");
+                        case CertPathBuilderException _ ->
+                                "its certificate is not signed by a trusted CA; give the CA with --ca-file or caCertificateFile";
+                        case CertificateException e ->
+                                "its certificate is refused: " + e.getMessage();
+                        case SSLException e ->
+                                "TLS fails; check the protocol and the port: " + e.getMessage();
+                        default -> reason;
+                    };
+        }
+        String fallback = Objects.requireNonNullElse(innermost.getMessage(), innermost.toString());
+        return new IOException(
+                server + ": " + Objects.requireNonNullElse(reason, fallback), failure);
+    }
+}

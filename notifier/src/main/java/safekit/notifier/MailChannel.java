@@ -1,0 +1,123 @@
+package safekit.notifier;
+
+import jakarta.mail.Address;
+import jakarta.mail.AuthenticationFailedException;
+import jakarta.mail.Message;
+import jakarta.mail.MessagingException;
+import jakarta.mail.SendFailedException;
+import jakarta.mail.Session;
+import jakarta.mail.Transport;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeMessage;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Properties;
+import org.jspecify.annotations.Nullable;
+import safekit.core.notification.Digest;
+import safekit.core.notification.Target;
+
+/** Sends plain text through an SMTP server. */
+final class MailChannel implements Channel {
+    private static final String UTF_8 = "UTF-8";
+
+    private final Target.Mail mail;
+    private final String password;
+    private final Session session;
+
+    MailChannel(Target.Mail mail, RootPassphrase secrets) throws IOException {
+        this.mail = mail;
+        password = secrets.decryptText(mail.encryptedPassword());
+        var settings = new Properties();
+        for (String each : new String[] {"connectiontimeout", "timeout", "writetimeout"}) {
+            settings.setProperty("mail.smtp." + each, String.valueOf(TIMEOUT.toMillis()));
+        }
+        // One mistyped address must not keep the mail from the others.
+        settings.setProperty("mail.smtp.sendpartial", "true");
+        settings.setProperty("mail.smtp.quitwait", "false");
+        if (!mail.protocol().equals(Target.Mail.PLAIN)) {
+            boolean implicit = mail.protocol().equals(Target.Mail.TLS);
+            settings.setProperty("mail.smtp.ssl.enable", String.valueOf(implicit));
+            settings.setProperty("mail.smtp.starttls.enable", String.valueOf(!implicit));
+            settings.setProperty("mail.smtp.starttls.required", String.valueOf(!implicit));
+            settings.setProperty("mail.smtp.ssl.checkserveridentity", "true");
+            // Otherwise a failed handshake is repeated with Java's default CAs.
+            settings.setProperty("mail.smtp.socketFactory.fallback", "false");
+            settings.put(
+                    "mail.smtp.ssl.socketFactory", Trust.context(mail.ca()).getSocketFactory());
+        }
+        session = Session.getInstance(settings);
+    }
+
+    @Override
+    public @Nullable String send(Digest digest) throws IOException {
+        String server = "%s port %d".formatted(mail.host(), mail.port());
+        try {
+            MimeMessage message = compose(digest);
+            Transport transport = session.getTransport("smtp");
+            boolean login = !mail.user().isEmpty();
+            transport.connect(
+                    mail.host(), mail.port(), login ? mail.user() : null, login ? password : null);
+            try {
+                transport.sendMessage(message, message.getAllRecipients());
+            } finally {
+                quit(transport);
+            }
+            return null;
+        } catch (AuthenticationFailedException e) {
+            throw new IOException(
+                    "%s refuses the login of %s: %s".formatted(server, mail.user(), e.getMessage()),
+                    e);
+        } catch (SendFailedException e) {
+            Address[] sent = e.getValidSentAddresses();
+            if (sent == null || sent.length == 0) {
+                throw Failures.ofServer(server + " refuses the mail", e);
+            }
+            String what =
+                    "the mail has reached only %s, because %s refuses the other recipients"
+                            .formatted(Arrays.toString(sent), server);
+            return Failures.describe(Failures.ofServer(what, e));
+        } catch (MessagingException e) {
+            throw Failures.ofServer(server, e);
+        }
+    }
+
+    private static void quit(Transport transport) {
+        try {
+            transport.close();
+        } catch (MessagingException closedByServer) {
+            // The server has answered the mail, and failing here would send it twice.
+        }
+    }
+
+    private MimeMessage compose(Digest digest) throws MessagingException, IOException {
+        InternetAddress sender = address(mail.sender());
+        String domain = sender.getAddress().substring(sender.getAddress().indexOf('@') + 1);
+        String node = digest.node().replaceAll("[^A-Za-z0-9.-]", "-");
+        // The default name for EHLO needs a DNS lookup, which can hang during an outage.
+        String host = node.contains(".") ? node : node + "." + domain;
+        session.getProperties().setProperty("mail.smtp.localhost", host);
+        var message =
+                new MimeMessage(session) {
+                    @Override
+                    protected void updateMessageID() throws MessagingException {
+                        setHeader(
+                                "Message-ID",
+                                "<" + digest.events().getLast().id() + "@" + host + ">");
+                    }
+                };
+        message.setFrom(sender);
+        for (String each : mail.recipients()) {
+            message.addRecipient(Message.RecipientType.TO, address(each));
+        }
+        message.setSubject(digest.subject(), UTF_8);
+        message.setHeader("Auto-Submitted", "auto-generated");
+        message.setText(digest.text(), UTF_8);
+        message.saveChanges();
+        return message;
+    }
+
+    private static InternetAddress address(String text) throws MessagingException, IOException {
+        var parsed = new InternetAddress(text);
+        return new InternetAddress(parsed.getAddress(), parsed.getPersonal(), UTF_8);
+    }
+}

@@ -1,0 +1,137 @@
+package safekit.notifier;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import org.bouncycastle.cms.CMSAlgorithm;
+import org.bouncycastle.cms.CMSEnvelopedData;
+import org.bouncycastle.cms.CMSEnvelopedDataGenerator;
+import org.bouncycastle.cms.CMSException;
+import org.bouncycastle.cms.CMSProcessableByteArray;
+import org.bouncycastle.cms.PasswordRecipient;
+import org.bouncycastle.cms.PasswordRecipientId;
+import org.bouncycastle.cms.RecipientInformation;
+import org.bouncycastle.cms.bc.BcCMSContentEncryptorBuilder;
+import org.bouncycastle.cms.bc.BcPasswordEnvelopedRecipient;
+import org.bouncycastle.cms.bc.BcPasswordRecipientInfoGenerator;
+import org.jspecify.annotations.Nullable;
+import safekit.core.notification.Spool;
+import safekit.core.web.Pem;
+
+/** Encrypts and decrypts with the root passphrase: CMS with a password recipient (RFC 3211). */
+record RootPassphrase(Path safe, Path var) {
+    private static final String LABEL = "CMS";
+    private static final int SALT_BYTES = 16;
+
+    /** The default passphrase is random, so the count only matters for one that a person chose. */
+    private static final int ITERATIONS = 20_000;
+
+    /** The file SAFECONF/crypto.json. */
+    public record Settings(@Nullable String rootPassphraseExecutable) {}
+
+    String encrypt(byte[] plain) throws IOException {
+        var salt = new byte[SALT_BYTES];
+        Randomness.SOURCE.nextBytes(salt);
+        var generator = new CMSEnvelopedDataGenerator();
+        generator.addRecipientInfoGenerator(
+                new BcPasswordRecipientInfoGenerator(CMSAlgorithm.AES256_CBC, own().toCharArray())
+                        .setPasswordConversionScheme(PasswordRecipient.PKCS5_SCHEME2_UTF8)
+                        .setPRF(PasswordRecipient.PRF.HMacSHA256)
+                        .setSaltAndIterationCount(salt, ITERATIONS));
+        try {
+            var cipher = new BcCMSContentEncryptorBuilder(CMSAlgorithm.AES256_CBC).build();
+            return Pem.format(
+                    LABEL,
+                    generator
+                            .generate(new CMSProcessableByteArray(plain), cipher)
+                            .toASN1Structure().getEncoded("DER"));
+        } catch (CMSException e) {
+            throw new IOException("the encryption has failed: " + e.getMessage(), e);
+        }
+    }
+
+    private static final class Randomness {
+        static final SecureRandom SOURCE = new SecureRandom();
+    }
+
+    /** An empty text stands for no secret. */
+    String decryptText(String encrypted) throws IOException {
+        try {
+            return encrypted.isEmpty() ? "" : new String(decrypt(encrypted.getBytes(UTF_8)), UTF_8);
+        } catch (IOException e) {
+            throw new IOException(
+                    "a secret of the target cannot be decrypted: " + e.getMessage(), e);
+        }
+    }
+
+    /** Also tries the passphrases of the other nodes, one of which may have encrypted it. */
+    byte[] decrypt(byte[] pem) throws IOException {
+        RecipientInformation recipient = recipient(pem);
+        var passphrases = new ArrayList<>(List.of(own()));
+        Path peers = var.resolve(Spool.PEER_PASSPHRASES);
+        if (Files.exists(peers)) {
+            passphrases.addAll(Files.readAllLines(peers));
+        }
+        CMSException refusal = null;
+        for (String each : passphrases) {
+            try {
+                return recipient.getContent(
+                        new BcPasswordEnvelopedRecipient(each.toCharArray())
+                                .setPasswordConversionScheme(PasswordRecipient.PKCS5_SCHEME2_UTF8));
+            } catch (CMSException e) {
+                refusal = e;
+            }
+        }
+        throw new IOException(
+                "it was encrypted with another root passphrase, or is damaged", refusal);
+    }
+
+    private static RecipientInformation recipient(byte[] pem) throws IOException {
+        try {
+            for (Pem block : Pem.parse(pem)) {
+                RecipientInformation found =
+                        block.label().equals(LABEL)
+                                ? new CMSEnvelopedData(block.der())
+                                        .getRecipientInfos()
+                                        .get(new PasswordRecipientId())
+                                : null;
+                if (found != null) {
+                    return found;
+                }
+            }
+        } catch (Pem.Malformed | CMSException e) {
+            throw new IOException("the input is damaged: " + e.getMessage(), e);
+        }
+        throw new IOException("the input was not encrypted by safeenc -e");
+    }
+
+    private String own() throws IOException {
+        Path file = safe.resolve("private/conf/crypto.json");
+        String configured =
+                Files.exists(file)
+                        ? Json.read(Settings.class, file).rootPassphraseExecutable()
+                        : "";
+        if (configured == null) {
+            throw new IOException(file + " lacks rootPassphraseExecutable");
+        }
+        Path program =
+                safe.resolve("private/bin")
+                        .resolve(
+                                configured.isEmpty()
+                                        ? "print_default_root_passphrase"
+                                        : configured);
+        byte[] output =
+                new Programs(safe, var, Channel.TIMEOUT)
+                        .run(List.of(program.toString()), new byte[0]);
+        String passphrase = new String(output, UTF_8).lines().findFirst().orElse("");
+        if (passphrase.isEmpty()) {
+            throw new IOException(program + " has printed no passphrase");
+        }
+        return passphrase;
+    }
+}
