@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
-import { expect, openConsole, openLab, review, test } from './support';
+import { expect, openConsole, openLab, review, test, TRANSITION } from './support';
+import { choose, confirm, tile } from './support/monitoring';
 
 const lab = openLab('mirror');
 const { node1, node2 } = lab;
@@ -211,6 +212,36 @@ test('a light module has only its node, and no tabs about data', async ({ page }
   await expect(page.getByText('node2 does not report the module solo.')).toBeVisible();
   await page.goto(node1.url('/monitoring/modules/typo'));
   await expect(page.getByText('No node reports a configured module named typo.')).toBeVisible();
+});
+
+test('the Debug menu generates dumps, and downloads the logs and a snapshot', async ({ page }) => {
+  await paired();
+  await openConsole(page, node1);
+  const module = page.getByRole('article', { name: 'notes' });
+  await expect(await choose(module, 'Generate the dump files')).toContainText('node1 and node2');
+  await confirm(page, 'Generate the dump files');
+  await expect
+    .poll(() => node2.sh(`find ${lab.safevar} -path '*/dump_*/why.txt'`), { timeout: TRANSITION })
+    .toContain('snapshot/modules/notes/dump_');
+
+  await choose(tile(page, node2), 'Download the logs');
+  const [log] = await Promise.all([
+    page.waitForEvent('download'),
+    confirm(page, 'Download the logs'),
+  ]);
+  expect(log.suggestedFilename()).toBe('notes-node2-log.txt');
+  expect(await readFile(await log.path(), 'utf8')).toContain('Local state SECOND Ready');
+
+  await expect(await choose(module, 'Download the snapshot')).toContainText('Keys are left out');
+  await review(page, 'debug-snapshot');
+  const [snapshot] = await Promise.all([
+    page.waitForEvent('download', { timeout: TRANSITION }),
+    confirm(page, 'Download the snapshot'),
+  ]);
+  expect(snapshot.suggestedFilename()).toBe('snapshot_notes.zip');
+  const zip = await readFile(await snapshot.path(), 'latin1');
+  expect(zip).toMatch(/snapshot_node1_notes\/notes\/dump_\w+\/log\.txt/);
+  expect(zip).toMatch(/snapshot_node2_notes\/notes\/dump_\w+\/log\.txt/);
 });
 
 test('each tab says what it can while a node is down', async ({ page }) => {

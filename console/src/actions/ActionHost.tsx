@@ -1,4 +1,5 @@
 import { lazy, Suspense } from 'react';
+import { DebugHost } from '../debug/DebugMenu';
 import { useLayoutUpdates } from '../live/useModules';
 import { ActionDialog } from './ActionDialog';
 import { useJobUpdates } from './jobs';
@@ -25,6 +26,7 @@ export function ActionHost() {
       ) : (
         action && <ActionDialog action={action} onClose={close} />
       )}
+      <DebugHost />
       <JobToasts />
     </>
   );

@@ -8,6 +8,7 @@ import {
 } from '@patternfly/react-core';
 import EllipsisIcon from '@patternfly/react-icons/dist/esm/icons/ellipsis-v-icon';
 import { Fragment, useState } from 'react';
+import { DebugMenu } from '../debug/DebugMenu';
 import type { ModuleView } from '../live/moduleView';
 import type { Action } from './action';
 import { useAction } from './useAction';
@@ -25,9 +26,11 @@ interface Props {
   text?: string;
   view: ModuleView;
   groups: ActionGroup[];
+  /** Absent in the menu for all nodes. */
+  node?: string;
 }
 
-export function ActionMenu({ label, text, view, groups }: Props) {
+export function ActionMenu({ label, text, view, groups, node }: Props) {
   const [isOpen, setOpen] = useState(false);
   return (
     <Dropdown
@@ -65,6 +68,7 @@ export function ActionMenu({ label, text, view, groups }: Props) {
           </DropdownGroup>
         </Fragment>
       ))}
+      <DebugMenu target={{ module: view.module, node }} />
     </Dropdown>
   );
 }

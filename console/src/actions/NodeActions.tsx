@@ -36,6 +36,7 @@ export function NodeControls({ view, target, isCompact }: Props) {
         text={isCompact ? undefined : t('menu')}
         view={view}
         groups={groups}
+        node={node}
       />
     </div>
   );
