@@ -396,6 +396,11 @@ public final class MirrorState implements Cloneable {
         return blockedBy;
     }
 
+    /** What keeps this node from running the application although it has the role. */
+    public Obstacle obstacle() {
+        return obstacle;
+    }
+
     /** Whether the peer has given a sign of life within the heartbeat timeout. */
     public boolean hearsPeer() {
         return running - Silence.lastSign(this) < settings.timeoutNanos();

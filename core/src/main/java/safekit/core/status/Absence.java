@@ -44,6 +44,13 @@ final class Absence {
         if (condition.is(ModuleState.STOP)) {
             return stopped(seen, node, condition, level);
         }
+        if (condition.hasObstacle()) {
+            return seen.matter(
+                    level,
+                    "%s cannot start the application".formatted(node),
+                    capital(sentence(condition.why())) + " It retries every few seconds.",
+                    seen.step(node, "log"));
+        }
         if (explainsItself(condition)) {
             return seen.matter(level, "%s is waiting".formatted(node), waitsFor(condition));
         }

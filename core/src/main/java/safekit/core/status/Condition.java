@@ -6,6 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
+import safekit.core.base.Obstacle;
 import safekit.core.base.Substate;
 import safekit.core.generation.Tuple;
 
@@ -18,7 +19,8 @@ import safekit.core.generation.Tuple;
  * @param rule the failover rule that holds the module in WAIT; for a stopped module, a label for
  *     the cause of the stop; or an empty text
  * @param end how a stopped module came to its end
- * @param why the last words of a module that ended by itself, or an empty text
+ * @param why the last words of a module that ended by itself; for a waiting module, what keeps it
+ *     from running the application; or an empty text
  */
 public record Condition(
         DisplayState state, Copy copy, int percent, String rule, End end, String why) {
@@ -84,6 +86,15 @@ public record Condition(
     /** The condition of a module that runs. */
     public static Condition running(DisplayState state, Copy copy, int percent, String rule) {
         return new Condition(state, copy, percent, rule, End.RUNS, "");
+    }
+
+    /** Adds the cause, such as an occupied virtual IP address, for which a mirror waits. */
+    public Condition withObstacle(Obstacle obstacle) {
+        return new Condition(state, copy, percent, rule, end, obstacle.why());
+    }
+
+    boolean hasObstacle() {
+        return is(ModuleState.WAIT) && state.substate() == Substate.NotReady && !why.isEmpty();
     }
 
     Condition withPercent(int progress) {

@@ -174,6 +174,13 @@ final class MirrorJudge {
     // ---- no node serves
 
     private String nobodyServes() {
+        List<String> blocked = nodes(Condition::hasObstacle);
+        if (!blocked.isEmpty()) {
+            // That node keeps its role, so a secondary is not about to take over.
+            blocked.forEach(
+                    node -> matters.add(Absence.of(seen, node, condition(node), Level.DOWN)));
+            return "on " + blocked.getFirst();
+        }
         List<String> seconds = nodes(each -> each.is(ModuleState.SECOND));
         if (!seconds.isEmpty() && !(seen.silent().isEmpty() && seen.mute().isEmpty())) {
             matters.add(

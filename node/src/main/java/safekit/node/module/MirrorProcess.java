@@ -189,15 +189,17 @@ final class MirrorProcess implements ModuleProcess {
         // 100% is left over from the previous resync.
         boolean copies = percent.matches("[0-9]{1,2}%") && state.shown().state().serves();
         return Condition.running(
-                state.shown(),
-                state.tuple().directories() == 0
-                        ? Condition.Copy.NONE
-                        : Condition.copy(
-                                state.tuple(), board.value("rfs.uptodate").equals(Resources.UP)),
-                copies ? Integer.parseInt(percent.substring(0, percent.length() - 1)) : -1,
-                state.diskHangs() && !state.phase().hasRole()
-                        ? DiskProblems.RULE
-                        : state.waitsFor());
+                        state.shown(),
+                        state.tuple().directories() == 0
+                                ? Condition.Copy.NONE
+                                : Condition.copy(
+                                        state.tuple(),
+                                        board.value("rfs.uptodate").equals(Resources.UP)),
+                        copies ? Integer.parseInt(percent.substring(0, percent.length() - 1)) : -1,
+                        state.diskHangs() && !state.phase().hasRole()
+                                ? DiskProblems.RULE
+                                : state.waitsFor())
+                .withObstacle(state.obstacle());
     }
 
     @Override
