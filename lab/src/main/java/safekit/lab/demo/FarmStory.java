@@ -27,7 +27,7 @@ final class FarmStory implements AutoCloseable {
     /** Opens three nodes that know each other. The module is configured and does not run. */
     FarmStory(Narrator narrator) {
         this.narrator = narrator;
-        narrator.chapter("A farm: three servers with one address");
+        narrator.chapter("A farm: three servers share one virtual IP address");
         servers = Servers.open(3, FarmTemplate.NAME, narrator);
         String config = FarmTemplate.userconfig(servers.virtualAddress(), Servers.PORT);
         servers.configure(config, FarmTemplate.noScripts());
@@ -39,10 +39,9 @@ final class FarmStory implements AutoCloseable {
         servers.nodes().forEach(Node::start);
         servers.nodes().forEach(node -> node.becomes("UP Ready"));
         narrator.fact(
-                "%d clients ask %s. No balancer stands before the servers: each of them knows\n"
+                "%d clients connect to %s. There is no separate load balancer: each server\n"
                                 .formatted(CLIENTS, servers.virtualAddress())
-                        + "which clients are its own, and their kernels pass on what arrives at the"
-                        + " wrong one.");
+                        + "accepts its share of the clients, and its kernel forwards the others.");
         Map<InetAddress, String> before = owners();
         shares(before);
 
@@ -69,9 +68,8 @@ final class FarmStory implements AutoCloseable {
                 narrator);
         double seconds = Duration.ofNanos(System.nanoTime() - start).toMillis() / 1000.0;
         narrator.fact(
-                "Its clients were without an answer for %.1f s, of which %.1f s are the silence\n"
-                                .formatted(seconds, FarmTemplate.SILENCE.toMillis() / 1000.0)
-                        + "after which the others take it for dead.");
+                "Outage seen by its clients: %.1f s, of which %.1f s are the heartbeat timeout."
+                        .formatted(seconds, FarmTemplate.SILENCE.toMillis() / 1000.0));
         return owners();
     }
 
@@ -94,12 +92,12 @@ final class FarmStory implements AutoCloseable {
                         .count();
         narrator.fact("Other clients that moved: " + others);
         if (others != 0) {
-            throw new AssertionError("clients of living servers moved");
+            throw new AssertionError("clients of the remaining servers moved");
         }
     }
 
     private void comeBack(Node lost, Map<InetAddress, String> before) {
-        narrator.chapter(lost.name() + " comes back and takes its clients again, and no others");
+        narrator.chapter(lost.name() + " comes back and gets the same clients as before");
         lost.boot();
         lost.becomes("UP Ready");
         Map<InetAddress, String> now = owners();

@@ -82,7 +82,7 @@ public final class Main {
     }
 
     private void prepare() {
-        narrator.chapter("Two computers on two networks");
+        narrator.chapter("Two servers on two networks");
         List<String> left = Lab.removeLeftovers();
         if (!left.isEmpty()) {
             narrator.fact("Removed what an earlier, killed run left: " + String.join(", ", left));
@@ -105,13 +105,13 @@ public final class Main {
     }
 
     private void write(NotesClient client) {
-        narrator.chapter("A client writes notes through the virtual address");
+        narrator.chapter("A client writes notes through the virtual IP address");
         client.awaitProgress(SERVICE_BACK, narrator);
         narrator.fact("Each note is on both disks before the client gets its answer.");
     }
 
     private void powerOff(Pair pair, NotesClient client) {
-        narrator.chapter("node1 loses power: no warning, and what was not synced is gone");
+        narrator.chapter("Failover: node1 loses power, and with it all unsynced data");
         int before = client.count();
         long start = System.nanoTime();
         pair.mark();
@@ -122,7 +122,7 @@ public final class Main {
         pair.node2().becomes("ALONE Ready");
         narrator.states(pair.nodes());
         narrator.fact(
-                "Outage seen by the client: %.1f s, of which %.1f s are the configured timeout."
+                "Outage seen by the client: %.1f s, of which %.1f s are the heartbeat timeout."
                         .formatted(outage / 1000.0, module.timeout().toMillis() / 1000.0));
         narrator.fact(verdict(pair, client).toString());
     }
@@ -138,7 +138,7 @@ public final class Main {
     }
 
     private void swap(Pair pair, NotesClient client) {
-        narrator.chapter("A planned exchange of roles: safekit swap -m notes");
+        narrator.chapter("Switchover: safekit swap -m notes");
         long start = System.nanoTime();
         pair.node1().swap();
         pair.node1().becomes("PRIM Ready");
@@ -151,22 +151,23 @@ public final class Main {
     }
 
     private void conclude(Pair pair, NotesClient client, Watch watch) {
-        narrator.chapter("What was promised, and what is there");
+        narrator.chapter("Checking the data");
         client.stop();
         NotesOracle.Verdict verdict = verdict(pair, client);
         // The secondary gets the exact time of a file a moment after its last write.
         Await.until(
-                "the two disks hold the same",
+                "both nodes have the same files",
                 SETTLED,
                 () -> pair.differences().isEmpty(),
                 narrator);
         List<String> differences = pair.differences();
         narrator.fact(verdict.toString());
-        narrator.fact("Most servers at one instant: " + watch.mostServersAtOnce());
-        narrator.fact("Names that differ between the two disks: " + differences.size());
+        narrator.fact("Most primaries at the same time: " + watch.mostServersAtOnce());
+        narrator.fact("Files that differ between the nodes: " + differences.size());
         differences.stream().limit(SHOWN_DIFFERENCES).forEach(narrator::fact);
         if (!verdict.lost().isEmpty() || !differences.isEmpty() || watch.mostServersAtOnce() != 1) {
-            throw new AssertionError("a promise was broken");
+            throw new AssertionError(
+                    "a note was lost, the files differ, or there was not exactly one primary");
         }
     }
 
