@@ -1,4 +1,5 @@
-import { expect, openConsole, openLab, review, test, TRANSITION } from './support';
+import type { Page } from '@playwright/test';
+import { expect, type LabNode, openConsole, openLab, review, test, TRANSITION } from './support';
 import { choose, confirm, shows, tile, verdictIs } from './support/monitoring';
 
 const lab = openLab('mirror');
@@ -9,6 +10,26 @@ async function firewall(match?: string) {
   const chain = `chain input { type filter hook input priority 0; ${match ? match + ' drop;' : ''} }`;
   const script = `add table inet story\ndelete table inet story\ntable inet story {\n${chain}\n}`;
   await Promise.all(lab.nodes.map((node) => node.sh(`echo '${script}' | nft -f -`)));
+}
+
+const HEALTH = `curl -fsm 5 http://${lab.virtualIp()}:9600/health`;
+
+async function run(page: Page, node: LabNode, action: string) {
+  await choose(tile(page, node), action);
+  await confirm(page, action);
+}
+
+/** Presses the button of a problem or banner, and the same one in its dialog. */
+async function remedy(page: Page, action: string) {
+  const regions = page.getByRole('region', { name: /^(Problems|Maintenance and switches)$/ });
+  await regions.getByRole('button', { name: action, exact: true }).click({ timeout: TRANSITION });
+  await confirm(page, action);
+}
+
+async function paired(page: Page, primary: LabNode, secondary: LabNode) {
+  await shows(page, secondary, 'SECOND Ready');
+  await shows(page, primary, 'PRIM Ready');
+  expect(await lab.client(HEALTH)).toBe('ok');
 }
 
 test('maintenance and a forgotten switch have banners', async ({ page }) => {
@@ -82,6 +103,137 @@ test('a split brain is the headline, and its remedies repair it', async ({ page 
   await expect(problems.getByRole('link', { name: 'Show the quarantine' })).toBeVisible();
   await problems.getByRole('button', { name: 'Acknowledge the quarantine on node2' }).click();
   await confirm(page, 'Acknowledge the quarantine on node2');
+  await verdictIs(page, 'All is well.');
+});
+
+test('a restart, the switches and a forced stop do what they promise', async ({ page }) => {
+  await openConsole(page, node1);
+  const pid = async () => (await node1.trySh('cat $SAFEVAR/modules/notes/notes.pid')).out;
+  const before = await pid();
+  await run(page, node1, 'Restart on node1');
+  await expect.poll(pid, { timeout: TRANSITION }).toMatch(new RegExp(`^(?!${before})\\d+`));
+  await node1.becomes('PRIM Ready');
+  await paired(page, node1, node2);
+
+  const setting = (name: string) =>
+    node2.safekit('get', '-r', `usersetting.${name}`, '-m', 'notes');
+  for (const value of ['on', 'off']) {
+    await run(page, node2, `Turn start at boot ${value} for node2`);
+    await expect(page.getByText(`notes: Turn start at boot ${value} for node2`)).toBeVisible();
+    expect(await setting('boot')).toBe(value);
+  }
+  await remedy(page, 'Turn start at boot on for node2');
+  await run(page, node2, 'Turn process monitoring off for node2');
+  expect(await setting('errd')).toBe('off');
+  await remedy(page, 'Turn process monitoring on for node2');
+  expect(await setting('errd')).toBe('on');
+
+  await run(page, node2, 'Turn automatic failover off for node2');
+  await expect(page.getByText('node2 is ready, but automatic failover is off')).toBeVisible();
+  const dialog = await choose(tile(page, node1), 'Force a stop on node1');
+  await expect(dialog).toContainText('stays down: node2 does not take over');
+  await confirm(page, 'Force a stop on node1');
+  await shows(page, node1, 'STOP NotReady');
+  await shows(page, node2, 'WAIT NotReady');
+  await verdictIs(page, 'notes is down.');
+  await lab.client(`! ${HEALTH}`);
+  await remedy(page, 'Turn automatic failover on for node2');
+  await remedy(page, 'Start on node1');
+  await paired(page, node1, node2);
+});
+
+test('a node with outdated data becomes primary only by force', async ({ page }) => {
+  await openConsole(page, node1);
+  await run(page, node2, 'Stop on node2');
+  await shows(page, node1, 'ALONE Ready');
+  await shows(page, node2, 'STOP NotReady');
+  await node1.write(`${lab.replicated}/only-on-node1`, 'acknowledged');
+  await run(page, node1, 'Stop on node1');
+  await shows(page, node1, 'STOP NotReady');
+  await expect(page.getByText('node1 has the newest data and is stopped')).toBeVisible();
+  await expect(tile(page, node2)).toContainText('Outdated');
+
+  const dialog = await choose(tile(page, node2), 'Start node2 as primary');
+  await expect(dialog).toContainText('node1 has newer data than node2');
+  await dialog.getByLabel('Type notes to confirm').fill('notes');
+  await dialog.getByRole('button', { name: 'Start node2 as primary' }).click();
+  await expect(dialog).toContainText('prim refused');
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
+
+  const force = 'Start node2 as primary, even with outdated data';
+  await choose(tile(page, node2), force);
+  await expect(dialog).toContainText('To keep that data, cancel and start node1 instead.');
+  await dialog.getByLabel('Type notes to confirm').fill('notes');
+  await confirm(page, force);
+  await shows(page, node2, 'ALONE Ready');
+  await run(page, node1, 'Start node1 as secondary');
+  await paired(page, node2, node1);
+  await node1.sh(`[ ! -e ${lab.replicated}/only-on-node1 ]`);
+  await node1.sh('grep -r only-on-node1 $SAFEVAR/modules/notes/quarantine');
+  await remedy(page, 'Acknowledge the quarantine on node1');
+  await verdictIs(page, 'All is well.');
+});
+
+test('configurations that differ are compared, and a missing one is applied', async ({ page }) => {
+  await openConsole(page, node1);
+  const script = 'modules/notes/bin/start_prim';
+  await node1.sh(`sed -i '2i while [ -e /run/hold ]; do sleep 0.1; done' $SAFE/${script}`);
+  await node1.safekit('config', '-m', 'notes');
+  await page.getByRole('button', { name: 'Distribute the configuration of node1' }).click();
+  await expect(page.getByRole('dialog')).toContainText('bin/start_prim on node2');
+  await expect(page.locator('.sk-diff-added')).toContainText(['/run/hold']);
+  await review(page, 'distribute');
+  await confirm(page, 'Distribute the configuration of node1');
+  await verdictIs(page, 'All is well.');
+  await node2.sh(`grep /run/hold $SAFE/private/${script}`);
+
+  await node1.safekit('module', 'install', '-m', 'tool', 'mirror.safe');
+  await node1.sh('rm $SAFE/modules/tool/bin/*');
+  await node1.write(
+    '$SAFE/modules/tool/conf/userconfig.xml',
+    '<safe><service mode="light"/></safe>',
+  );
+  await remedy(page, 'Apply the configuration on node1');
+  await shows(page, node1, 'STOP NotReady', 'tool');
+  await node1.sh('[ -s $SAFE/private/modules/tool/conf/userconfig.xml ]');
+  await node1.safekit('module', 'uninstall', '-m', 'tool');
+  await verdictIs(page, 'All is well.');
+});
+
+test('a cancelled switchover ends its job, and the module continues', async ({ page }) => {
+  await openConsole(page, node1);
+  await node1.sh('touch /run/hold');
+  await run(page, node1, 'Make node1 the primary');
+  await page.getByRole('button', { name: /^Jobs: \d+ running/ }).click();
+  const job = page.getByRole('listitem').filter({ hasText: 'Switchover: notes on node1' }).first();
+  await job.getByRole('button', { name: 'Cancel the job' }).click();
+  await expect(job).toContainText('Cancelled');
+  await page.keyboard.press('Escape');
+  await expect(page.getByText('The job was cancelled.')).toBeVisible();
+  await node1.sh('rm /run/hold');
+  await paired(page, node1, node2);
+});
+
+test('a virtual IP address that another machine has is named as the cause', async ({ page }) => {
+  await openConsole(page, node1);
+  const module = page.getByRole('article', { name: 'notes' });
+  await choose(module, 'Stop notes on all nodes');
+  await confirm(page, 'Stop notes on all nodes');
+  for (const node of lab.nodes) await shows(page, node, 'STOP NotReady');
+  // Without a failover, the role stays on node1 instead of passing back and forth.
+  await run(page, node2, 'Turn automatic failover off for node2');
+  await lab.client(`ip address add ${lab.virtualIp()}/24 dev eth0`);
+  await run(page, node1, 'Start on node1');
+  const problems = page.getByRole('region', { name: 'Problems' });
+  const cause = `${lab.virtualIp()} is in use by`;
+  await expect(problems).toContainText(cause, { timeout: TRANSITION });
+  await run(page, node2, 'Start on node2');
+  await shows(page, node2, 'SECOND Ready');
+  await expect(problems).toContainText('node1 cannot start the application');
+  await expect(problems).toContainText(cause);
+  await lab.client(`ip address del ${lab.virtualIp()}/24 dev eth0`);
+  await paired(page, node1, node2);
+  await remedy(page, 'Turn automatic failover on for node2');
   await verdictIs(page, 'All is well.');
 });
 

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, openConsole, openLab, review, test, TRANSITION } from './support';
+import { choose, confirm, shows, tile } from './support/monitoring';
 import { editorText, ModuleWizard, setEditorText } from './support/wizard';
 
 const lab = openLab('cluster');
@@ -11,6 +12,30 @@ const APPLIED = '$SAFE/private/modules/notes';
 async function open(page: Page): Promise<ModuleWizard> {
   await openConsole(page, node1, '/configuration/modules/notes/config/');
   return new ModuleWizard(page);
+}
+
+/** Configures a mirror without an application, whose directory has a different file on each node. */
+async function newMirror(module: string): Promise<string> {
+  const directory = `${lab.replicated}-${module}`;
+  for (const node of lab.nodes) await node.write(`${directory}/from-${node.name}`, 'data');
+  await node1.safekit('module', 'install', '-m', module, 'mirror.safe');
+  await node1.sh(`rm $SAFE/modules/${module}/bin/*`);
+  await node1.write(
+    `$SAFE/modules/${module}/conf/userconfig.xml`,
+    `<safe><service mode="mirror">
+      <heart timeout="12s"><heartbeat name="default"/></heart>
+      <rfs><replicated dir="${directory}"/></rfs>
+    </service></safe>`,
+  );
+  await node1.safekit('-H', '*', '-E', module);
+  return directory;
+}
+
+async function openFirstStart(page: Page, module: string) {
+  await openConsole(page, node1);
+  const card = page.getByRole('article', { name: module });
+  await card.getByRole('button', { name: `Start ${module} for the first time` }).click();
+  return page.getByRole('dialog');
 }
 
 test('form and XML are one text, which the product checks', async ({ page }) => {
@@ -195,4 +220,39 @@ test('a node that is down gets the configuration when it returns', async ({ page
   await expect
     .poll(() => node2.sh(`cat ${APPLIED}/conf/userconfig.xml`), { timeout: TRANSITION })
     .toContain('polltimer="8s"');
+});
+
+test('a first start discards the files of the secondary on request', async ({ page }) => {
+  const directory = await newMirror('scratch');
+  const dialog = await openFirstStart(page, 'scratch');
+  await dialog.getByRole('radio', { name: 'node1' }).check();
+  await dialog.getByRole('checkbox', { name: 'Discard the files of node2' }).check();
+  await expect(dialog).toContainText('The files of node2 will be lost.');
+  await expect(dialog.getByRole('button', { name: 'Start with node1' })).toBeDisabled();
+  await dialog.getByLabel('Type scratch to confirm').fill('scratch');
+  await confirm(page, 'Start with node1 as primary');
+  await shows(page, node2, 'SECOND Ready', 'scratch');
+  expect(await node2.sh(`ls ${directory}`)).toBe('from-node1');
+  await node2.sh('! grep -rs from-node2 $SAFEVAR/modules/scratch/quarantine');
+});
+
+test('a first start while a node is down keeps the files of that node', async ({ page }) => {
+  const directory = await newMirror('early');
+  await node2.sh('sync');
+  await node2.powerOff();
+  const dialog = await openFirstStart(page, 'early');
+  await expect(dialog.getByRole('radio', { name: 'node2' })).toBeDisabled({ timeout: TRANSITION });
+  await dialog.getByRole('radio', { name: 'node1' }).check();
+  await expect(dialog).toContainText('Only node1 will start, and node2 may have the data');
+  await review(page, 'wizard-first-start-alone');
+  await dialog.getByLabel('Type early to confirm').fill('early');
+  await confirm(page, 'Start with node1 as primary');
+  await shows(page, node1, 'ALONE Ready', 'early');
+
+  await node2.powerOn();
+  await choose(tile(page, node2, 'early'), 'Start on node2');
+  await confirm(page, 'Start on node2');
+  await shows(page, node2, 'SECOND Ready', 'early');
+  expect(await node2.sh(`ls ${directory}`)).toBe('from-node1');
+  await node2.sh('grep -r from-node2 $SAFEVAR/modules/early/quarantine');
 });

@@ -6,7 +6,7 @@ import {
   DescriptionListGroup,
   DescriptionListTerm,
 } from '@patternfly/react-core';
-import { type ReactNode, useState } from 'react';
+import { lazy, type ReactNode, Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type ModuleView, nodeNames } from '../live/moduleView';
 import { useModules } from '../live/useModules';
@@ -21,6 +21,10 @@ import { DEFAULT_MAINTENANCE, MaintenanceFields } from './MaintenanceFields';
 import { runAction } from './run';
 import { useAction } from './useAction';
 import './actions.css';
+
+const ExportChanges = lazy(async () => ({
+  default: (await import('./ExportChanges')).ExportChanges,
+}));
 
 interface Props {
   action: Action;
@@ -47,7 +51,8 @@ function Confirmation(props: Props & { current?: ModuleView; onReview: () => voi
   const { current, onClose } = props;
   const { t } = useTranslation('actions');
   const [seen] = useState(current);
-  const [isRunning, setRunning] = useState(false);
+  const [attempt, setAttempt] = useState<'running' | 'ended'>();
+  const isRunning = attempt === 'running';
   const [maintenance, setMaintenance] = useState(DEFAULT_MAINTENANCE);
   const isMaintenance = props.action.kind === 'maintenanceOn';
   const action = isMaintenance ? { ...props.action, values: maintenance } : props.action;
@@ -67,10 +72,11 @@ function Confirmation(props: Props & { current?: ModuleView; onReview: () => voi
       isDangerous={effects.risk !== undefined}
       typeToConfirm={effects.risk === 'loss' ? module : undefined}
       isDisabled={hasChanged || reason !== undefined}
+      isWide={action.kind === 'export'}
       onClose={onClose}
       run={() => {
-        setRunning(true);
-        return runAction(action, seen, title).finally(() => setRunning(false));
+        setAttempt('running');
+        return runAction(action, seen, title).finally(() => setAttempt('ended'));
       }}
     >
       <DescriptionList isCompact>
@@ -85,6 +91,17 @@ function Confirmation(props: Props & { current?: ModuleView; onReview: () => voi
           {action.kind === 'drain' && <DrainPlan node={node} />}
         </Fact>
         <Fact term={t('dataAtRisk')}>{t(`data.${effects.data}`, names)}</Fact>
+        {action.kind === 'export' && (
+          <Fact term={t('export.changes')}>
+            <Suspense>
+              <ExportChanges
+                module={module}
+                source={node}
+                nodes={nodeNames(seen?.nodes.filter((each) => each.isReachable) ?? [])}
+              />
+            </Suspense>
+          </Fact>
+        )}
       </DescriptionList>
       {isMaintenance && <MaintenanceFields value={maintenance} onChange={setMaintenance} />}
       {!isRunning && hasChanged && (
@@ -93,7 +110,7 @@ function Confirmation(props: Props & { current?: ModuleView; onReview: () => voi
           isInline
           role="alert"
           component="p"
-          title={t('changed')}
+          title={t(attempt && stopsFirst(action, seen) ? 'stoppedFirst' : 'changed')}
           actionLinks={<AlertActionLink onClick={props.onReview}>{t('review')}</AlertActionLink>}
         >
           {current && <States view={current} />}

@@ -1,9 +1,13 @@
 import { Alert, AlertActionCloseButton, AlertGroup, Spinner } from '@patternfly/react-core';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Link } from 'react-router';
+import type { Job } from '../api/jobs';
+import { JobProgress } from '../ui/JobProgress';
+import { sentence } from '../ui/text';
 import { type Announcement, dismiss, useAnnouncements } from './announcements';
-import { JobDetails } from './JobDetails';
 import { useJobReport } from './jobs';
+import { modulePath } from './offers';
 
 const SUCCESS_SHOWN_MS = 6_000;
 
@@ -12,7 +16,7 @@ export function JobToasts() {
   return (
     <AlertGroup isToast isLiveRegion className="sk-toasts">
       {useAnnouncements().map((job) => (
-        <Toast key={`${job.node} ${job.id}`} job={job} />
+        <Toast key={`${job.title} ${job.id}`} job={job} />
       ))}
     </AlertGroup>
   );
@@ -21,7 +25,9 @@ export function JobToasts() {
 function Toast({ job }: { job: Announcement }) {
   const { t } = useTranslation('actions');
   const { data, error } = useJobReport(job.node, job.id);
-  const state = error ? 'UNKNOWN' : (data?.job.state ?? 'RUNNING');
+  const state = error
+    ? 'UNKNOWN'
+    : (data?.job.state ?? (job.id === undefined ? 'SUCCEEDED' : 'RUNNING'));
   useEffect(() => {
     if (state !== 'SUCCEEDED') return;
     const timer = setTimeout(() => dismiss(job), SUCCESS_SHOWN_MS);
@@ -48,9 +54,38 @@ function Toast({ job }: { job: Announcement }) {
       }
     >
       <p>{t(`outcome.${state}`)}</p>
-      {data && (state === 'RUNNING' || state === 'FAILED') && (
-        <JobDetails report={{ ...data, steps: data.steps.slice(-1) }} />
+      {data && state === 'RUNNING' && (
+        <JobProgress job={{ ...data, steps: data.steps.slice(-1) }} />
       )}
+      {data && state === 'FAILED' && <Failure job={job} report={data} />}
     </Alert>
+  );
+}
+
+function Failure({ job, report }: { job: Announcement; report: Job }) {
+  const { t } = useTranslation('actions');
+  const { message, cause, advice } = report.problem ?? {};
+  const { module } = report.job;
+  const { node } = job;
+  return (
+    <>
+      {[message, cause, advice].map(
+        (text, index) =>
+          text && (
+            <p key={index} lang="en">
+              {sentence(text)}
+            </p>
+          ),
+      )}
+      <JobProgress job={{ ...report, steps: [] }} />
+      {module && (
+        <Link
+          to={node ? modulePath(module, 'logs', node) : modulePath(module, 'timeline')}
+          onClick={() => dismiss(job)}
+        >
+          {t(node ? 'link.logs' : 'link.timeline', { node })}
+        </Link>
+      )}
+    </>
   );
 }

@@ -11,17 +11,19 @@ import { useMutation } from '@tanstack/react-query';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client';
+import { ApiError } from '../api/errors';
 import { useHasRole } from '../session/role';
 import { ErrorAlert } from '../ui/ErrorAlert';
 import { formatList } from '../ui/format';
+import { JobProgress } from '../ui/JobProgress';
 import { Loaded } from '../ui/Loaded';
 import { Ago } from '../ui/Time';
-import { JobDetails } from './JobDetails';
 import { formatAuthor, type NodeJob, useJobReport, useJobs, useOperationName } from './jobs';
 import { via } from './run';
 import './actions.css';
 
 const RECENT = 30;
+const ON_ALL_NODES = /^(module (start|stop)|maintenance (on|off)|-E)$/;
 
 export function JobsDialog({ onClose }: { onClose: () => void }) {
   const { t } = useTranslation('actions');
@@ -64,7 +66,8 @@ function Row({ job }: { job: NodeJob }) {
   const mayRead = useHasRole('CONTROL');
   const { module, node } = job;
   const names = { operation: useOperationName(job.operation), module, node };
-  const title = t(module ? 'jobs.ofModule' : 'jobs.ofNode', names);
+  const scope = ON_ALL_NODES.test(job.operation) ? 'ofAllNodes' : module ? 'ofModule' : 'ofNode';
+  const title = t(`jobs.${scope}`, names);
   return (
     <li className="sk-job">
       <div className="sk-job__summary">
@@ -111,7 +114,10 @@ function Report({ job: { node, id, state } }: { job: NodeJob }) {
       <Loaded query={useJobReport(node, id)}>
         {(report) =>
           report.steps.length > 0 || report.output || report.problem || report.progress ? (
-            <JobDetails report={report} />
+            <>
+              <JobProgress job={report} />
+              {report.problem && <ErrorAlert error={new ApiError(report.problem)} />}
+            </>
           ) : (
             <p className="sk-subtle">{t('jobs.silent')}</p>
           )

@@ -63,8 +63,8 @@ function useGroups(view: ModuleView, target: NodeView): ActionGroup[] {
   const switches = SWITCHES.filter((name) => isMirror || name !== 'failover').flatMap(
     (name): Kind[] => {
       const value = target.resources[`usersetting.${name}`];
-      if (value === 'off') return [`${name}On`];
-      // The other switches are on by default, but the start at boot may be unset.
+      // "ignore" is a start at boot that nobody has turned on; "auto" is neither on nor off.
+      if (value === 'off' || value === 'ignore') return [`${name}On`];
       return name === 'boot' && value !== 'on' ? ['bootOn', 'bootOff'] : [`${name}Off`];
     },
   );

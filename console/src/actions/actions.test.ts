@@ -41,6 +41,15 @@ describe('a dialog', () => {
     ]);
   });
 
+  test('says so if the other node is known to have newer data', () => {
+    const parted = { state: 'STOP NotReady', copy: 'same' };
+    const behind = mirror(parted, 'STOP NotReady');
+    expect(effectsOf(on('node1', 'prim'), behind).data).toBe('outdated');
+    expect(effectsOf(on('node1', 'primforce'), behind).data).toBe('forcedOutdated');
+    expect(effectsOf(on('node2', 'prim'), behind).data).toBe('peerFollows');
+    expect(effectsOf(on('node1', 'prim'), mirror(parted, parted)).data).toBe('peerFollows');
+  });
+
   test('is not offered in a state that forbids the action', () => {
     expect(obstacleTo(on('node2', 'swap'), pair)).toBeUndefined();
     expect(obstacleTo(on('node1', 'swap'), pair)).toBe('notInSync');

@@ -1,9 +1,10 @@
 import { store } from './store';
 
-/** A job that this tab has started, and whose outcome the user has not dismissed yet. */
+/** An action that this tab has started, and whose outcome the user has not dismissed yet. */
 export interface Announcement {
   node: string;
-  id: number;
+  /** The job. A switch has none: it is set at once. */
+  id?: number;
   title: string;
 }
 
@@ -19,7 +20,8 @@ function keep(all: Announcement[]) {
 }
 
 export function announce(job: Announcement) {
-  keep([...announcements.get(), job]);
+  const isRepeated = ({ id, title }: Announcement) => id === job.id && title === job.title;
+  keep([...announcements.get().filter((each) => !isRepeated(each)), job]);
 }
 
 export function dismiss(job: Announcement) {

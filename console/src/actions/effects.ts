@@ -1,5 +1,12 @@
 import type texts from '../locales/en/actions.json';
-import { hasFailover, isActive, isIn, type ModuleView, type NodeView } from '../live/moduleView';
+import {
+  hasFailover,
+  isActive,
+  isBehind,
+  isIn,
+  type ModuleView,
+  type NodeView,
+} from '../live/moduleView';
 import type { Action } from './action';
 
 /** What an action does to the application and to the data, as keys of the texts. */
@@ -16,6 +23,7 @@ export function effectsOf({ kind, node }: Action, view?: ModuleView): Effects {
   const replicates = view?.nodes.some(({ report }) => report && report.copy !== 'none') === true;
   const withData = (effects: Effects): Effects =>
     replicates ? effects : { service: effects.service, data: 'none', risk: lessened(effects) };
+  const isOutdated = view !== undefined && isBehind(target, view);
   switch (kind) {
     case 'start':
     case 'second':
@@ -29,9 +37,13 @@ export function effectsOf({ kind, node }: Action, view?: ModuleView): Effects {
     case 'swap':
       return withData({ service: 'swap', data: view?.report?.safe === false ? 'unsafe' : 'same' });
     case 'prim':
-      return withData(primEffects(others));
+      return withData(primEffects(others, isOutdated));
     case 'primforce':
-      return withData({ ...primEffects(others), data: 'forced', risk: 'loss' });
+      return withData({
+        ...primEffects(others, isOutdated),
+        data: isOutdated ? 'forcedOutdated' : 'forced',
+        risk: 'loss',
+      });
     case 'secondFull':
       return withData({ service: 'join', data: 'replaced', risk: 'loss' });
     case 'startAll':
@@ -43,6 +55,8 @@ export function effectsOf({ kind, node }: Action, view?: ModuleView): Effects {
       return { service: 'stopAll', data: 'none', risk: 'outage' };
     case 'acknowledge':
       return { service: 'nothing', data: 'kept' };
+    case 'export':
+      return { service: kind, data: 'filesReplaced' };
     default:
       return { service: kind, data: 'none' };
   }
@@ -59,7 +73,8 @@ function startEffects(mode: string | undefined, others: NodeView[]): Effects {
     : { service: 'startAlone', data: 'none' };
 }
 
-function primEffects(others: NodeView[]): Effects {
+function primEffects(others: NodeView[], isOutdated: boolean): Effects {
+  if (isOutdated) return { service: 'prim', data: 'outdated', risk: 'loss' };
   if (others.some((each) => !each.isReachable)) {
     return { service: 'primBlind', data: 'peerUnknown', risk: 'loss' };
   }

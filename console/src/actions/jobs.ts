@@ -1,4 +1,4 @@
-import { queryOptions, useQuery } from '@tanstack/react-query';
+import { queryOptions, skipToken, useQuery } from '@tanstack/react-query';
 import { useTranslation } from 'react-i18next';
 import { api, result } from '../api/client';
 import type { Schema } from '../api/types';
@@ -52,10 +52,13 @@ export function useRunningJob(module: string): NodeJob | undefined {
 }
 
 /** A job with its steps, followed until it has ended. */
-export function useJobReport(node: string, id: number) {
+export function useJobReport(node: string, id?: number) {
   return useQuery({
     queryKey: ['job', node, id],
-    queryFn: () => result(api(via(node)).GET('/actions/{id}', { params: { path: { id } } })),
+    queryFn:
+      id === undefined
+        ? skipToken
+        : () => result(api(via(node)).GET('/actions/{id}', { params: { path: { id } } })),
     refetchInterval: ({ state }) => state.data?.job.state === 'RUNNING' && 1_000,
   });
 }

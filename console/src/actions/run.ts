@@ -36,6 +36,7 @@ export async function runAction(wanted: Action, seen: ModuleView | undefined, ti
       body: { value: action.kind.endsWith('On') ? 'on' : 'off', expect },
     });
     await queryClient.invalidateQueries(statusQuery);
+    announce({ node: action.node, title });
     return;
   }
   let report = await result(startJob(action, expect));

@@ -139,6 +139,14 @@ export function hasFailover({ resources }: NodeView): boolean {
   );
 }
 
+/** Whether the other node of a mirror is known to have newer data than this one. */
+export function isBehind(target: NodeView | undefined, { nodes }: ModuleView): boolean {
+  return (
+    ['same', 'old', 'mixed'].includes(target?.report?.copy ?? '') &&
+    nodes.some((each) => isIn(each, 'STOP', 'ALONE') && each.report?.copy === 'good')
+  );
+}
+
 /** Whether an administrator still has to say which node of a mirror has the data. */
 export function needsFirstStart({ mode, nodes }: ModuleView): boolean {
   return (

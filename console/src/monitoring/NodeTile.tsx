@@ -6,7 +6,14 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { NodeControls } from '../actions/NodeActions';
 import { modulePath } from '../actions/offers';
-import { isActive, isChanging, isIn, type ModuleView, type NodeView } from '../live/moduleView';
+import {
+  isActive,
+  isBehind,
+  isChanging,
+  isIn,
+  type ModuleView,
+  type NodeView,
+} from '../live/moduleView';
 import { StateLabel, stateName, UnreachableLabel } from '../ui/StateLabel';
 import { Ago } from '../ui/Time';
 import { hasDiverged, numberIn } from './links';
@@ -116,7 +123,12 @@ function Facts(props: Props) {
   const { t } = useTranslation('monitoring');
   const { view, target } = props;
   const { layout } = view;
-  const copy = hasDiverged(view) ? 'diverged' : COPIES.find((each) => each === target.report?.copy);
+  const own = COPIES.find((each) => each === target.report?.copy);
+  const copy = hasDiverged(view)
+    ? 'diverged'
+    : own === 'same' && isBehind(target, view)
+      ? 'old'
+      : own;
   const rule = isIn(target, 'WAIT NotReady') && target.report?.rule;
   return (
     <>

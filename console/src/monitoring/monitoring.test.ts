@@ -18,6 +18,16 @@ test('all is well only while the report is current', () => {
   expect(verdict(mirror('PRIM Ready', { state: 'SECOND Ready', link: 'cut off' }))).toBe('silent');
 });
 
+test('a module is not down if the events already show its new primary', () => {
+  const between = (state: string) => {
+    const facts = mirror('SECOND Ready', { state, reported: 'SECOND Ready' });
+    const matters = [{ level: 'down', module: 'db', what: '', cause: '', steps: [] }];
+    return verdict({ ...facts, status: { ...facts.status, level: 'down', matters } });
+  };
+  expect(between('SECOND Ready')).toBe('down');
+  expect(between('PRIM Ready')).toBe('checking');
+});
+
 test('a disagreement is the headline, but a last known state is none', () => {
   const deaf = { state: 'ALONE Ready', resources: { 'state.remote': 'UNKNOWN Unknown' } };
   expect(verdict(mirror(deaf, 'WAIT NotReady'))).toBe('disagreement');

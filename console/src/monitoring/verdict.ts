@@ -92,6 +92,12 @@ export function verdictOf({ status, modules, disagreements, isStale }: Facts): V
         status.matters.some((each) => each.module === module && each.level === 'down'),
     );
     if (idle.length === 0) return { key: 'critical', tone: 'danger' };
+    // After a switchover, the events show the new primary before the report does.
+    const isBack = (name: string) =>
+      modules.some(
+        ({ module, report, nodes }) => module === name && !report && nodes.some(isActive),
+      );
+    if (names(idle).every(isBack)) return { key: 'checking', tone: 'info' };
     return about(idle.every((each) => each.known) ? 'down' : 'maybeDown', names(idle));
   }
   if (count === 0 && status.matters.some(isAboutSetup)) return { key: 'setup', tone: 'neutral' };
