@@ -152,6 +152,24 @@ class SnapshotTest extends OnTwoNodes {
 
     @Test
     @Tag("slow")
+    void the_other_node_collects_from_a_frozen_primary() throws IOException {
+        try (var _ = FrozenDisk.of(node1.host())) {
+            snapshot(node2, "/dev/shm/peer.zip");
+            Outcome refused = node1.attempt("snapshot", node1.host().disk() + "/frozen.zip");
+            assertThat(refused.exit()).isEqualTo(1);
+            assertThat(refused.err()).contains("frozen.zip cannot be written", "/dev/shm");
+        }
+
+        SnapshotZip zip = SnapshotZip.read(node2, "/dev/shm/peer.zip");
+        assertThat(zip.inDump(node1, "log.txt")).contains("Local state PRIM Ready");
+        assertThat(zip.inDump(node1, "threads/safeadmin.txt")).contains("safekit.node.admin");
+        assertThat(zip.inDump(node2, "status.txt")).contains("MODULE", "notes");
+        assertThat(zip.inDump(node2, "healthcheck.txt")).contains("[TEST]");
+        assertThat(zip.inDump(node2, "clocks.txt")).containsPattern("node1: [+-]\\d+ ms");
+    }
+
+    @Test
+    @Tag("slow")
     void a_snapshot_needs_neither_safeadmin_nor_the_other_node() throws IOException {
         Map<String, byte[]> secrets = allSecrets();
         node1.killDaemon();

@@ -30,7 +30,11 @@ record DatabaseExports(ModuleHome module, Path scratch, DumpFiles files) {
     }
 
     void start() {
-        start("the module's log", module.log(), this::log);
+        if (Files.notExists(module.log())) {
+            files.omit("the module's log", "nothing has been written yet");
+        } else {
+            startLog();
+        }
         start("the command log", module.home().nodeLog(), this::commands);
         start("the module's resources", module.resources(), this::resources);
     }
@@ -52,21 +56,34 @@ record DatabaseExports(ModuleHome module, Path scratch, DumpFiles files) {
         return entry.line().print(Dates.local(entry.dateMicros())) + "\n";
     }
 
-    private void log(Path copy) throws SQLException {
+    /** Each file has its own task, so that a slow machine delivers at least the short ones. */
+    private void startLog() {
+        Deadline.Pending<Path> copy = files.prepare(() -> DatabaseCopy.of(module.log(), scratch));
+        Deadline.Pending<List<LogEntry>> verbose =
+                files.prepare(() -> ModuleLog.last(copy.await(), MAX_ROWS, true));
+        files.start("why.txt", () -> why(copy.await()));
+        files.start(
+                "log.txt",
+                () ->
+                        addText(
+                                "log.txt",
+                                ModuleLog.last(copy.await(), MAX_ROWS, false),
+                                DatabaseExports::line));
+        files.start(
+                "logverbose.txt",
+                () -> addText("logverbose.txt", verbose.await(), DatabaseExports::line));
+        String table = "csv/logverbose.csv";
+        String header = "id,time,level,origin,key,cause,text";
+        files.start(table, () -> addTable(table, header, verbose.await(), DatabaseExports::row));
+    }
+
+    private void why(Path copy) throws SQLException {
         ModuleLog.Transition last = ModuleLog.transition(copy, Long.MAX_VALUE);
         if (last.state() != 0) {
             files.add(
                     "why.txt",
                     String.join("\n", LogHandlers.explain(module.name(), last).lines()) + "\n");
         }
-        addText("log.txt", ModuleLog.last(copy, MAX_ROWS, false), DatabaseExports::line);
-        List<LogEntry> entries = ModuleLog.last(copy, MAX_ROWS, true);
-        addText("logverbose.txt", entries, DatabaseExports::line);
-        addTable(
-                "csv/logverbose.csv",
-                "id,time,level,origin,key,cause,text",
-                entries,
-                DatabaseExports::row);
     }
 
     private static List<?> row(LogEntry entry) {

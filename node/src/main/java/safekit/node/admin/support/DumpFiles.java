@@ -65,8 +65,13 @@ final class DumpFiles {
                         }));
     }
 
+    /** Starts work whose result tasks wait for, with the same deadline. */
+    <T> Deadline.Pending<T> prepare(Callable<T> work) {
+        return deadline.start(work);
+    }
+
     void startFile(String name, Callable<String> text) {
-        Deadline.Pending<String> pending = deadline.start(text);
+        Deadline.Pending<String> pending = prepare(text);
         start(name, () -> add(name, pending.await()));
     }
 
