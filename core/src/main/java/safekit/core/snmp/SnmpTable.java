@@ -24,6 +24,8 @@ public final class SnmpTable {
 
     private final Map<int[], String> objects = new TreeMap<>(Arrays::compare);
 
+    public SnmpTable() {}
+
     /** Adds the row of a module, and those of its resources. */
     public void add(int id, String name, DisplayState state, Map<String, String> resources) {
         put(text(name), MODULE_TABLE, ENTRY, 2, id);
