@@ -38,6 +38,10 @@ const pages: RouteObject[] = [
       },
 
       { path: 'configuration/users', lazy: () => import('./access/AccessPage') },
+      {
+        path: 'configuration/notifications',
+        lazy: () => import('./notifications/NotificationsPage'),
+      },
       { path: 'manual/:page?', lazy: () => import('./manual/ManualPage') },
       { path: '*', Component: NotFoundPage },
     ],

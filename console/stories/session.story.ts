@@ -50,7 +50,9 @@ for (const role of ['Monitor', 'Control', 'Admin'] as const) {
     await expect(heading(page)).toHaveText(
       isAdmin ? 'Users and API keys' : 'This page needs the role Admin',
     );
-    const configuration = isAdmin ? ['Cluster', 'Modules', 'Users and API keys'] : [];
+    const configuration = isAdmin
+      ? ['Cluster', 'Modules', 'Notifications', 'Users and API keys']
+      : [];
     await expect(
       page.getByRole('navigation', { name: 'Main navigation' }).getByRole('link'),
     ).toHaveText(['Monitoring', ...configuration, 'Manual']);

@@ -15,6 +15,7 @@ export function Navigation({ onSelect }: { onSelect: () => void }) {
         <NavGroup title={t('navigation.configuration')}>
           <Item to="/configuration/cluster" text={t('navigation.cluster')} />
           <Item to="/configuration/modules" text={t('navigation.modules')} />
+          <Item to="/configuration/notifications" text={t('navigation.notifications')} />
           <Item to="/configuration/users" text={t('navigation.users')} />
         </NavGroup>
       )}

@@ -8,6 +8,7 @@ import modules from './modules.json';
 import wizard from './wizard.json';
 import form from './form.json';
 import access from './access.json';
+import notifications from './notifications.json';
 
 export default {
   common,
@@ -20,4 +21,5 @@ export default {
   wizard,
   form,
   access,
+  notifications,
 };

@@ -8,6 +8,7 @@ import modules from './modules.json';
 import wizard from './wizard.json';
 import form from './form.json';
 import access from './access.json';
+import notifications from './notifications.json';
 import type english from '../en';
 
 export default {
@@ -21,4 +22,5 @@ export default {
   wizard,
   form,
   access,
+  notifications,
 } satisfies typeof english;
