@@ -48,7 +48,7 @@ final class AnonymizedSnapshot {
 
     /** Both files are private, and appear only if the copy has passed the search for originals. */
     void write(Path target, Path catalog) throws IOException {
-        Path draft = Files.createTempFile(target.resolveSibling(""), ".anontool", ".tmp");
+        Path draft = draftOf(target);
         try {
             try (ZipFile zip = open()) {
                 learn(zip);
@@ -61,12 +61,18 @@ final class AnonymizedSnapshot {
             }
             search(draft);
             Files.move(draft, target);
-            draft = Files.createTempFile(target.resolveSibling(""), ".anontool", ".tmp");
+            draft = draftOf(target);
             Files.writeString(draft, CatalogXml.write(anonymizer.identifiers(), true));
             Files.move(draft, catalog);
         } finally {
             Files.deleteIfExists(draft);
         }
+    }
+
+    private static Path draftOf(Path target) throws IOException {
+        Path draft = Files.createTempFile(target.resolveSibling(""), ".anontool", ".tmp");
+        draft.toFile().deleteOnExit(); // After Ctrl-C.
+        return draft;
     }
 
     /** Info-ZIP does not mark UTF-8 names, and Windows writes names that are not UTF-8. */
@@ -79,9 +85,7 @@ final class AnonymizedSnapshot {
         }
     }
 
-    /**
-     * Also learns from the files that are left out, which may be the only ones to explain a name.
-     */
+    /** Also learns from excluded files, which may be the only ones to reveal a name. */
     private void learn(ZipFile zip) throws IOException {
         if (zip.getEntry(CATALOG) != null) {
             throw new IOException(source + " is already anonymized");

@@ -19,17 +19,18 @@ record AddressRules(Identifiers identifiers) {
                     "(?:(?<!\\p{Alnum})|(?<=via))\\p{XDigit}{1,4}+(?=:)"
                             + "(?::{1,2}+\\p{XDigit}{1,4}+){0,7}(?:::)?(?=via|\\P{Alnum}|\\z)");
 
+    /** Interface names such as enx5afe01020304 contain one too. */
     private static final Pattern MAC =
             Pattern.compile(
                     "(?<!\\p{Alnum})\\p{XDigit}{2}([:-])\\p{XDigit}{2}(?:\\1\\p{XDigit}{2}){4}"
-                            + "(?!\\p{XDigit})");
+                            + "(?!\\p{XDigit})|(?<=\\b(?:en|wl)x)\\p{XDigit}{12}");
 
     List<Span> spans(String text) {
         var spans = new ArrayList<Span>();
         findIp(IPV4.matcher(text), spans);
         findIp(IPV6.matcher(text), spans);
         for (Matcher mac = MAC.matcher(text); mac.find(); ) {
-            String address = mac.group().replace('-', ':');
+            String address = mac.group().replaceAll("(\\w\\w)[:-]?(?!$)", "$1:");
             if (!address.matches("(?i)[0:]+|[f:]+")) {
                 spans.add(
                         new Span(

@@ -43,10 +43,7 @@ public final class Anonymizer {
 
     /** Learns from any file of the snapshot. */
     public void learn(String path, String content) {
-        String text =
-                SnapshotFiles.isConfiguration(path)
-                        ? ConfigRules.withoutComments(content)
-                        : content;
+        String text = SnapshotFiles.includedPart(path, content);
         textRules.learn(text);
         // Finding addresses and files puts them in the catalog.
         var _ = spans(text);
@@ -58,18 +55,17 @@ public final class Anonymizer {
 
     /** The content of the file that has this path in the snapshot. */
     public String anonymize(String path, String content) {
-        if (!SnapshotFiles.isConfiguration(path)) {
-            return anonymize(content);
+        String text = SnapshotFiles.includedPart(path, content);
+        var spans = new ArrayList<Span>();
+        if (SnapshotFiles.isConfiguration(path)) {
+            spans.addAll(configRules.spans(text));
         }
-        String xml = ConfigRules.withoutComments(content);
-        var spans = new ArrayList<>(configRules.spans(xml));
-        spans.addAll(spans(xml));
-        return apply(xml, spans);
+        spans.addAll(spans(text));
+        return apply(text, spans);
     }
 
     private List<Span> spans(String text) {
-        var spans = new ArrayList<>(TextRules.secrets(text));
-        spans.addAll(addressRules.spans(text));
+        var spans = new ArrayList<>(addressRules.spans(text));
         String folded = Identifiers.fold(text);
         for (Map.Entry<String, Entry> name : identifiers.names().entrySet()) {
             String key = name.getKey();

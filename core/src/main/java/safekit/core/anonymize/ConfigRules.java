@@ -23,11 +23,11 @@ record ConfigRules(Identifiers identifiers, TextRules text) {
                             + "|[“”„‘’]([^“”‘’\"]*+)|([^\\s>]++))");
 
     private record Attribute(String element, String name, String value, int start, int end) {
-        /** A value that only refers to macros is no secret, and explains the configuration. */
+        /** References to macros stay, and so do the asterisks of a masked password. */
         boolean isMasked() {
             String place = element + " " + name;
             return place.matches("(var|macro) value|custom arg|notreplicated .*|tocheck path")
-                    && !MACRO.matcher(value).replaceAll("").isBlank();
+                    && !MACRO.matcher(value).replaceAll("").matches("[\\s*]*");
         }
     }
 
@@ -67,6 +67,7 @@ record ConfigRules(Identifiers identifiers, TextRules text) {
                     && IpAddress.parse(value) == null) {
                 identifiers.addName(Kind.VALUE, value);
                 identifiers.addName(Kind.VALUE, unescaped(value));
+                identifiers.addName(Kind.VALUE, unescaped(value).replace("\"", "\"\"")); // In CSV.
             }
         }
     }

@@ -15,7 +15,7 @@ record FileRules(Identifiers identifiers) {
      * something that clearly follows it. Masking too much is the smaller harm.
      */
     private static final String PATH =
-            "(.+?)(?=$|(?<![\"\\\\])\"(?!\")|'(?!\\w)|: |\\\\n| [/|<>&]| --?\\w| \\((?!\\d+\\))"
+            "(.+?)(?=$|\"(?!\"?\\w)|'(?!\\w)|: |\\\\n| [/|<>&]| --?\\w| \\((?!\\d+\\))"
                     + "| was changed while| is overwritten without)";
 
     private static final Pattern BELOW = Pattern.compile("/(?![\\s\"'])" + PATH, Pattern.MULTILINE);

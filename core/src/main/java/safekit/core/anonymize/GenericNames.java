@@ -3,6 +3,7 @@ package safekit.core.anonymize;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import safekit.core.message.Message;
@@ -35,6 +36,8 @@ final class GenericNames {
             apache2 httpd tomcat docker example corp intra
             """;
 
+    private static final Pattern NO_NAME = Pattern.compile("[0-9]{1,5}|[\\p{Punct}\\s]+");
+
     private static final Set<String> WORDS =
             Stream.of(
                             Stream.of((SAFEKIT + SYSTEM).split("\\s+")),
@@ -50,7 +53,7 @@ final class GenericNames {
     /** Single characters and small numbers are generic too. */
     static boolean contains(String name) {
         return name.length() < 2
-                || name.matches("[0-9]{1,5}|[\\p{Punct}\\s]+")
+                || NO_NAME.matcher(name).matches()
                 || WORDS.contains(name.toLowerCase(Locale.ROOT));
     }
 }

@@ -5,6 +5,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.anonymize.Identifiers.Entry;
 
@@ -59,10 +61,6 @@ public final class LeakSearch {
     }
 
     private static String kinds() {
-        var words = new StringBuilder("secret");
-        for (Kind kind : Kind.values()) {
-            words.append('|').append(kind.word());
-        }
-        return words.toString();
+        return Stream.of(Kind.values()).map(Kind::word).collect(Collectors.joining("|"));
     }
 }

@@ -33,7 +33,10 @@ final class NetworkMap {
     static boolean isWellKnown(IpAddress address) {
         if (address.isSix()) {
             long head = address.high() >>> 48;
-            return head == 0 || head == 0xff02 || (head == 0xfe80 && address.low() == 0);
+            return head == 0
+                    || head == 0xff00
+                    || head == 0xff02
+                    || (head == 0xfe80 && address.low() == 0);
         }
         long head = address.low() >>> 24;
         return head == 0 || head == 127 || head == 255 || address.low() >>> 8 == 0xe00000;

@@ -1,6 +1,7 @@
 package safekit.core.anonymize;
 
 import java.nio.charset.StandardCharsets;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -10,14 +11,21 @@ public final class SnapshotFiles {
     private static final Pattern TOP = Pattern.compile("snapshot_([^/]+)_([^/]+)/\\2/.+");
 
     /**
-     * An allow-list. The system's logs, the login history and the settings of the web service and
-     * of notifications are left out: they name people and systems that no rule could recognize.
+     * An allow-list. The system's logs, its processes and the settings of the web service and of
+     * notifications are left out: they name people and systems that no rule could recognize.
      */
     private static final Pattern INCLUDED =
             Pattern.compile(
-                    "[^/]+/[^/]+/(?:config_[^/]+/module/(?:bin/.+|conf/userconfig\\.xml)"
-                            + "|dump_[^/]+/(?:csv/.+|userlog/.+|var/cluster/cluster(?:_ip)?\\.xml"
-                            + "|(?:log|logverbose|commandlog)\\.txt))");
+                    """
+                    module/(bin/.+|conf/userconfig.xml) | (conf|csv|network|threads|userlog)/.+ | heartplug
+                    | (log|logverbose|commandlog|status|healthcheck|why|clusterstate|clocks|tuple|missing).txt
+                    | var/(cluster/.+\\.xml|safeadmin\\..+)
+                    | var/modules/[^/]+/(id|incarnation|pair|loopcounter|standin|synctime|addresses|started
+                        |usersetting\\.\\w+|peer.hardware|boot.pending|rfs.open|ended|process|process.out)
+                    """,
+                    Pattern.COMMENTS);
+
+    private static final int MAX_LINE = 4096;
 
     private SnapshotFiles() {}
 
@@ -31,7 +39,38 @@ public final class SnapshotFiles {
     }
 
     public static boolean isIncluded(String path) {
-        return INCLUDED.matcher(path).matches();
+        return owner(path) != null && INCLUDED.matcher(shortName(path)).matches();
+    }
+
+    /**
+     * A file without the parts that cannot be anonymized, and in a form that the rules can read.
+     */
+    static String includedPart(String path, String text) {
+        if (isConfiguration(path)) {
+            return ConfigRules.withoutComments(text);
+        }
+        return shortLines(
+                switch (shortName(path)) {
+                    // The mount table names other systems, and the distribution's URLs are no
+                    // hosts.
+                    case "heartplug" ->
+                            text.replaceAll("(?s)--- /proc/self/mounts.*|\\b\\w+_URL=\\S*\\n", "");
+                    // Status wraps its paragraphs, also within a name that has blanks.
+                    case "status.txt" -> text.replaceAll("\\n  (?=\\S)", " ");
+                    default -> text;
+                });
+    }
+
+    /** The rules would take too long on huge lines. They are cut at a blank, not within a name. */
+    private static String shortLines(String text) {
+        var lines = new StringJoiner("\n");
+        for (String line : text.split("\n", -1)) {
+            lines.add(
+                    line.length() <= MAX_LINE
+                            ? line
+                            : line.substring(0, line.lastIndexOf(' ', MAX_LINE) + 1) + "[...]");
+        }
+        return lines.toString();
     }
 
     /** The path within its dump or configuration, which is the same for all of them. */
@@ -40,7 +79,7 @@ public final class SnapshotFiles {
     }
 
     public static boolean isConfiguration(String path) {
-        return path.matches(".*/(userconfig|safeconf|cluster|cluster_ip)\\.xml");
+        return path.matches(".*/(userconfig|safeconf|cluster|cluster_ip|former)\\.xml");
     }
 
     /** A pattern of {@code -fileexclusionpattern} matches one or more whole names in a path. */

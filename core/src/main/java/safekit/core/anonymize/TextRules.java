@@ -1,34 +1,39 @@
 package safekit.core.anonymize;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import safekit.core.anonymize.Identifiers.Entry;
 import safekit.core.config.IpAddress;
 
-/** Finds users, hosts, mail addresses and passwords in logs and scripts. */
+/** Finds users, hosts, mail addresses and other names in logs and scripts. */
 record TextRules(Identifiers identifiers) {
     private static final String NAME = "([\\p{L}\\w][\\p{L}\\w.-]*+)";
 
-    /** The places where a user is named. Each group is a user. */
-    private static final List<Pattern> USERS =
-            patterns(
-                    "(?m)START\\b.* \\(" + NAME + "(?:@[^\\s()]*)?\\)(?:[\",;]|\\r?$)",
-                    "(?m)called by (?!\\w*(?:check\\b|_))" + NAME + "(?:[\",;@]|\\r?$)",
-                    "user (?:add|passwd|role|remove) " + NAME,
-                    "apikey (?:create \\w+|push|delete) " + NAME,
-                    " -(?:user|rcmduser) " + NAME,
-                    "/home/" + NAME,
-                    "[ug]id=\\d+\\(" + NAME,
-                    "(?:user|group):" + NAME + ":\\d",
-                    "owns replicated files: (\\S+) on the primary, (\\S+) on this",
-                    "://" + NAME + ":[^\\s/@]++@");
+    /** Names that SafeKit or a script gives in a fixed context. Each group is a name. */
+    private static final List<Context> CONTEXTS =
+            List.of(
+                    new Context(Kind.NODE, "state change on node NAME"),
+                    new Context(Kind.MODULE, " -[mE] (?<!(?:sed|grep) -E )(?!AM\\b)NAME"),
+                    new Context(Kind.MODULE, "(?:safekit|cluster) \\| +NAME \\| +\\d+ \\|"),
+                    new Context(Kind.MODULE, "^\\S*+ ++NAME ++(?:mirror|farm|light) ++\\d"),
+                    new Context(Kind.USER, "START\\b.* \\(NAME(?:@[^\\s()]*)?\\)(?:\"|$)"),
+                    new Context(Kind.USER, "called by (?!\\w*(?:check\\b|_))NAME(?:[\"@]|$)"),
+                    new Context(Kind.USER, "(?:Started|Drained|Switched off) by NAME"),
+                    new Context(Kind.USER, "user (?:add|passwd|role|remove) NAME"),
+                    new Context(Kind.USER, "apikey (?:create \\w+|push|delete) NAME"),
+                    new Context(
+                            Kind.USER, " -(?:user|rcmduser) NAME|/home/NAME|[ug]id=\\d+\\(NAME"),
+                    new Context(Kind.USER, "(?:user|group)(?::NAME:\\d| NAME has [ug]id)"),
+                    new Context(Kind.USER, ", where \\d+ is NAME|://NAME:[^\\s/@]++@"),
+                    new Context(Kind.USER, "owns replicated files: NAME on the primary, NAME on"),
+                    new Context(Kind.DIRECTORY, "/(?:srv|mnt|media|opt|var/lib|var/www)/NAME"),
+                    new Context(Kind.VALUE, "--reason[ =]['\"]*+(.+?)['\"]*(?= --?\\w| \\(\\S+$)"),
+                    new Context(Kind.VALUE, "Started by \\S+ at [^(\\n]*+\\((.+)\\)\\."));
 
     private static final Pattern HOST_LINE =
-            Pattern.compile("(?im)^\\s*+(?:host|host ?name|static hostname)\\s*+[:=]\\s*+" + NAME);
-    private static final Pattern MODULE = Pattern.compile(" -[mE] (?<!(?:sed|grep) -E )" + NAME);
+            Pattern.compile("(?im)^ *+host(?:name)? *+[:=] *+" + NAME);
     private static final Pattern URL = Pattern.compile("://(?:[^\\s/@]++@)?" + NAME);
     private static final Pattern AT =
             Pattern.compile(
@@ -44,23 +49,26 @@ record TextRules(Identifiers identifiers) {
                     "(?!(?:java|jdk|sun|safekit|state|heartbeat|rc)\\.).*\\.(?:com|net|org|edu|gov|eu"
                             + "|fr|de|uk|us|ca|be|es|it|nl|jp|au|local|lan|corp|internal|intra|example)");
 
-    private static final Pattern SECRET =
-            Pattern.compile(
-                    "(?i)(?:password|passwd|passphrase|secret|token|api_?key)\\w{0,20}+(?:=| = |\": ?)"
-                            + "(?:\"(?!\\$)([^\"\\n]++)|'([^'\\n]++)|(?![$\"'])([^\\s\"']++))"
-                            + "|://[^\\s/:@]++:([^\\s/@]++)@"
-                            + "|(?s:-----BEGIN [A-Z ]++-----(.*?)(?:-----END|\\z))");
+    private record Context(Kind kind, Pattern pattern) {
+        Context(Kind kind, String expression) {
+            this(kind, Pattern.compile(expression.replace("NAME", NAME), Pattern.MULTILINE));
+        }
+    }
 
-    /** Learns the users and hosts that a text names. */
+    /** Learns the names in a text. */
     void learn(String text) {
-        for (Pattern pattern : USERS) {
-            for (Matcher user = pattern.matcher(text); user.find(); ) {
-                for (int group = 1; group <= user.groupCount(); group++) {
-                    identifiers.addName(Kind.USER, user.group(group));
+        for (Context context : CONTEXTS) {
+            for (Matcher found = context.pattern().matcher(text); found.find(); ) {
+                for (int group = 1; group <= found.groupCount(); group++) {
+                    String name = Objects.requireNonNullElse(found.group(group), "");
+                    // A name at the end of a sentence has taken the full stop.
+                    name = name.replaceFirst("\\.+$", "");
+                    if (!GenericNames.contains(name)) {
+                        identifiers.addName(context.kind(), name);
+                    }
                 }
             }
         }
-        MODULE.matcher(text).results().forEach(each -> learnModule(each.group(1)));
         HOST_LINE.matcher(text).results().forEach(each -> learnHost(each.group(1)));
         URL.matcher(text).results().forEach(each -> learnHost(each.group(1)));
         AT.matcher(text).results().forEach(each -> learnAt(each.group(1), each.group(2)));
@@ -69,14 +77,6 @@ record TextRules(Identifiers identifiers) {
             if (TOP_LEVEL.matcher(Identifiers.fold(name)).matches() || hasKnownDomain(name)) {
                 learnHost(name);
             }
-        }
-    }
-
-    /** Advice in messages has AM in the place of a module, and may end with a full stop. */
-    private void learnModule(String word) {
-        String name = word.replaceFirst("\\.+$", "");
-        if (!name.equals("AM") && !GenericNames.contains(name)) {
-            identifiers.addName(Kind.MODULE, name);
         }
     }
 
@@ -121,22 +121,5 @@ record TextRules(Identifiers identifiers) {
         for (int at = 0; at < labels.length; at++) {
             identifiers.addName(at == 0 ? first : Kind.DOMAIN, labels[at]);
         }
-    }
-
-    /** What looks like a password, a key or a certificate. It is not even put in the catalog. */
-    static List<Span> secrets(String text) {
-        var spans = new ArrayList<Span>();
-        for (Matcher secret = SECRET.matcher(text); secret.find(); ) {
-            for (int group = 1; group <= secret.groupCount(); group++) {
-                if (secret.group(group) != null) {
-                    spans.add(new Span(secret.start(group), secret.end(group), "anon0-secret"));
-                }
-            }
-        }
-        return spans;
-    }
-
-    private static List<Pattern> patterns(String... expressions) {
-        return Stream.of(expressions).map(Pattern::compile).toList();
     }
 }

@@ -79,8 +79,10 @@ final class AnonymizerTest {
                         anonymized(
                                 "[FD12:3456:0:0:0:0:0:11]:80 addr:fd12:3456::12viafd12:3456::11%eth0"))
                 .isEqualTo("[3f00::11]:80 addr:3f00::12via3f00::11%eth0");
-        assertThat(anonymized("5a:fe:01:02:03:04 5A-FE-01-02-03-04 ::ffff:10.1.7.11"))
-                .isEqualTo("anon1-mac anon1-mac ::ffff:240.0.0.11");
+        assertThat(
+                        anonymized(
+                                "5a:fe:01:02:03:04 5A-FE-01-02-03-04 enx5afe01020304 ::ffff:10.1.7.11"))
+                .isEqualTo("anon1-mac anon1-mac enxanon1-mac ::ffff:240.0.0.11");
     }
 
     @Test
@@ -164,11 +166,19 @@ final class AnonymizerTest {
     }
 
     @Test
-    void passwords_in_scripts_are_masked() {
-        assertThat(anonymized("PGPASSWORD='a b' token=x1 PASSWD=\"$P\" ftp://root:pw@localhost"))
-                .isEqualTo(
-                        "PGPASSWORD='anon0-secret' token=anon0-secret PASSWD=\"$P\""
-                                + " ftp://root:anon0-secret@localhost");
+    void other_modules_accounts_and_reasons_are_learned_from_reports() {
+        String text =
+                """
+                node1           billing         mirror     2 2026-12-27 10:45:11 ab12
+                | safekit |  crm |    12 | START | maintenance on --reason 'audit at Globex' (root)
+                The user svc-pay has uid 998 on node1 and uid 997 on node10, where 998 is dave
+                Started by erin at 10:45 (move to Oslo). See /opt/initech/bin.
+                """;
+
+        assertThat(anonymized(text))
+                .doesNotContainIgnoringCase("billing", "crm", "globex", "svc-pay", "dave", "erin")
+                .doesNotContain("Oslo", "initech")
+                .contains(" mirror ", "--reason 'anon3-value' (root)");
     }
 
     @Test
@@ -179,6 +189,7 @@ final class AnonymizerTest {
                 cp: cannot stat '/srv/payroll/hr/bonus.csv': No such file
                 Quarantine 7 does not hold all of hr/fired list: it cannot be read
                 reading bonus.csv in payroll
+                "1","cannot open ""/srv/payroll/a""b""\","2"
                 """;
 
         assertThat(anonymized(text).replaceAll("anon\\d+-file", "FILE"))
@@ -188,7 +199,25 @@ final class AnonymizerTest {
                         cp: cannot stat '/anon1-directory/FILE': No such file
                         Quarantine 7 does not hold all of FILE: it cannot be read
                         reading FILE in anon2-directory
+                        "1","cannot open ""/anon1-directory/FILE""\","2"
                         """);
+    }
+
+    @Test
+    void wrapped_text_huge_lines_and_the_mount_table_hide_no_name() {
+        String dump = "snapshot_node1_db/db/dump_1/";
+        String status =
+                "db: in maintenance.\n  Started by root at 10:45 (move to\n  Oslo). Checkers";
+        anonymizer.learn(dump + "status.txt", status);
+
+        assertThat(anonymizer.anonymize(dump + "status.txt", status))
+                .endsWith("(anon3-value). Checkers");
+        assertThat(anonymizer.anonymize(dump + "log.txt", "a " + "x".repeat(4092) + "node10\nb"))
+                .isEqualTo("a [...]\nb");
+        assertThat(
+                        anonymizer.anonymize(
+                                dump + "heartplug", "CPUs: 2\n--- /proc/self/mounts\nnas:/x"))
+                .isEqualTo("CPUs: 2\n");
     }
 
     @Test
