@@ -96,6 +96,7 @@ test('an Admin manages users and API keys', async ({ page }) => {
   await dialog.getByLabel('Repeat the password').fill('second password');
   await button(page, 'Change the password').click();
   await expect(page.getByText('The password of alice@example.com was changed')).toBeVisible();
+  await expect(page.getByRole('alert')).toHaveClass(/pf-m-success/);
   await logIn(page, node1, { name: 'alice@example.com', password: 'second password' });
   await openConsole(page, node1, '/configuration/users');
 

@@ -34,7 +34,11 @@ export function NodeCards({ module, nodes, selected, tab }: Props) {
             >
               {name}
             </Link>
-            {isDown ? <UnreachableLabel /> : <StateLabel state={state} isStale={isStale} />}
+            {isDown ? (
+              <UnreachableLabel isStale={isStale} />
+            ) : (
+              <StateLabel state={state} isStale={isStale} />
+            )}
           </div>
           <small className="sk-subtle">{since && <Since time={since} />}</small>
           <NodeActions module={module} node={name} />

@@ -63,7 +63,7 @@ export function NodeTile(props: Props) {
         {target.isReachable ? (
           <StateLabel state={target.state} isStale={isStale(props)} />
         ) : (
-          <UnreachableLabel />
+          <UnreachableLabel isStale={view.staleSince !== undefined} />
         )}
       </div>
       <dl className="sk-node__facts">
@@ -95,7 +95,7 @@ export function NodeCell(props: Props) {
       {target.isReachable ? (
         <StateLabel state={target.state} isStale={isStale(props)} />
       ) : (
-        <UnreachableLabel />
+        <UnreachableLabel isStale={view.staleSince !== undefined} />
       )}
       {lastHeard !== undefined && (
         <span className="sk-subtle">

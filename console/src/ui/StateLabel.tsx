@@ -41,7 +41,8 @@ export function StateLabel({ state, isStale, isPast }: Props) {
   return <Label status={isHealthy ? 'success' : 'warning'}>{text}</Label>;
 }
 
-export function UnreachableLabel() {
+export function UnreachableLabel({ isStale }: { isStale?: boolean }) {
   const { t } = useTranslation();
+  if (isStale) return <Label icon={<QuestionIcon />}>{t('unreachable')}</Label>;
   return <Label status="danger">{t('unreachable')}</Label>;
 }

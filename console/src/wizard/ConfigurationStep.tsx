@@ -43,7 +43,7 @@ export function ConfigurationStep({ editing, validation, view, openAt, onView }:
         gap={{ default: 'gapMd' }}
         flexWrap={{ default: 'nowrap' }}
       >
-        <ToggleGroup aria-label={t('configuration.view')}>
+        <ToggleGroup className="sk-wizard-views" aria-label={t('configuration.view')}>
           {VIEWS.map((each) => (
             <ToggleGroupItem
               key={each}

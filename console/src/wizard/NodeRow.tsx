@@ -20,7 +20,7 @@ export function NodeRow({ module, node, title, children }: Props) {
     <li className="sk-wizard-node" data-node={node}>
       <Flex alignItems={{ default: 'alignItemsCenter' }} gap={{ default: 'gapMd' }}>
         {title}
-        {isDown && <UnreachableLabel />}
+        {isDown && <UnreachableLabel isStale={isStale} />}
         {instance && !isDown && <StateLabel state={instance.state} isStale={isStale} />}
       </Flex>
       {children}
