@@ -106,6 +106,7 @@ final class ModuleParts {
     void start(ModuleProcess.Start start) throws IOException {
         problems.addSource("the module log", () -> journal.problems(home.name()));
         problems.addSource("the resource history", () -> store.problems(home.name()));
+        problems.addSource("the start scripts", scripts::problems);
         scripts.pruneUserlogs();
         for (String name : List.of(UserSetting.CHECKER, UserSetting.ERRD)) {
             boolean off = Boolean.FALSE.equals(UserSetting.of(home, name).read());

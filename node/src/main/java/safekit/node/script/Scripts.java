@@ -10,8 +10,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -21,8 +23,11 @@ import safekit.core.config.module.application.User;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.message.LogLine;
 import safekit.core.message.Message;
+import safekit.core.script.Family;
 import safekit.core.script.ScriptCall;
 import safekit.core.script.Userlog;
+import safekit.core.status.FailedScript;
+import safekit.core.status.ReportedProblem;
 import safekit.linux.process.RunningScript;
 import safekit.linux.process.Script;
 import safekit.linux.process.ScriptEnd;
@@ -45,6 +50,7 @@ public final class Scripts {
     private final Consumer<LogLine> log;
     private final LeftScript noted;
     private final ScriptServices services;
+    private final Set<Family> failedStarts = new ConcurrentSkipListSet<>();
     private volatile Means means;
     private volatile @Nullable RunningScript running;
 
@@ -134,7 +140,22 @@ public final class Scripts {
                         GRACE);
         ScriptEnd end = await(script);
         services.after(call);
-        return ended(call, limit, end);
+        boolean succeeded = ended(call, limit, end);
+        for (Family family : Family.values()) {
+            if (call.name().equals(family.start()) && !succeeded) {
+                failedStarts.add(family);
+            } else if (call.name().equals(family.start()) || call.name().equals(family.stop())) {
+                failedStarts.remove(family);
+            }
+        }
+        return succeeded;
+    }
+
+    /** The start scripts that failed at their last run, until their stop scripts have run. */
+    public List<ReportedProblem> problems() {
+        return failedStarts.stream()
+                .map(family -> FailedScript.notice(home.name(), family.start()))
+                .toList();
     }
 
     /** How to run the program of a custom checker. Any thread may call it. */

@@ -1,0 +1,25 @@
+package safekit.core.status;
+
+import java.util.List;
+
+/** Reports a start script that failed without stopping its module. */
+public final class FailedScript {
+    private FailedScript() {}
+
+    /**
+     * Only a notice: exit codes of start scripts have no effect, so a working script may well end
+     * with a command that fails.
+     */
+    public static ReportedProblem notice(String module, String script) {
+        var matter =
+                new Matter(
+                        Matter.Level.WELL,
+                        module,
+                        "the script %s failed on %s, so the application may not be running"
+                                .formatted(script, ReportedProblem.NODE),
+                        "A start script must stop the module itself when the application does not"
+                                + " start. If the application works, end the script with exit 0.",
+                        List.of(new Matter.Step("", "safekit log -m " + module)));
+        return new ReportedProblem(matter, ReportedProblem.Impact.NONE);
+    }
+}

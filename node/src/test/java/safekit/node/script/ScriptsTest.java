@@ -1,0 +1,38 @@
+package safekit.node.script;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import safekit.core.script.ScriptCall;
+import safekit.node.home.ModuleHome;
+import safekit.node.module.TestHome;
+import safekit.node.setup.ActiveConfig;
+
+class ScriptsTest {
+    private static ScriptCall call(String name) {
+        return new ScriptCall(name, List.of(), List.of(), ScriptCall.Timeout.NONE);
+    }
+
+    @Test
+    void a_failed_start_script_is_reported_until_its_stop_script_has_run(@TempDir Path safe)
+            throws IOException {
+        ModuleHome module = new TestHome(safe, 1, "", "").module;
+        Files.writeString(module.userBin().resolve("start_prim"), "#!/bin/sh\nexit 1\n");
+        var scripts = new Scripts(module, ActiveConfig.complete(module).user(), _ -> {});
+
+        assertThat(scripts.run(call("start_prim"))).isFalse();
+        assertThat(scripts.problems())
+                .singleElement()
+                .extracting(problem -> problem.reportedBy("node1").what())
+                .isEqualTo(
+                        "the script start_prim failed on node1, so the application may not be running");
+
+        assertThat(scripts.run(call("stop_prim"))).isTrue();
+        assertThat(scripts.problems()).isEmpty();
+    }
+}
