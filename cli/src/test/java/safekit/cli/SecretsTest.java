@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -15,6 +16,7 @@ import safekit.api.Operation;
 import safekit.api.Parameter;
 import safekit.api.Role;
 import safekit.api.catalog.AccountOperations;
+import safekit.api.catalog.NotificationOperations;
 
 class SecretsTest {
     private static final Secrets ADD = new Secrets(AccountOperations.USER_ADD);
@@ -91,6 +93,19 @@ class SecretsTest {
     @Test
     void empty_input_is_an_error() {
         assertThatThrownBy(() -> ask("")).hasMessageContaining("user add needs a password");
+    }
+
+    @Test
+    void each_secret_given_as_a_dash_is_a_line_of_standard_input() throws UsageError, IOException {
+        var secrets = new Secrets(NotificationOperations.SET_WEBHOOK);
+        var words = new ArrayList<>(List.of("token=-", "secret=given", "url=-"));
+        var in = new ByteArrayInputStream("https://h/x\r\nt0k\n".getBytes(StandardCharsets.UTF_8));
+
+        secrets.askForDashes(words, false, in);
+
+        assertThat(words).containsExactly("token=t0k", "secret=given", "url=https://h/x");
+        assertThatThrownBy(() -> secrets.askForDashes(new ArrayList<>(List.of("url=-")), false, in))
+                .hasMessageContaining("--url - got no value");
     }
 
     private static String ask(String input) throws UsageError, IOException {

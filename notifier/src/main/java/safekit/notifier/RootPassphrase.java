@@ -49,7 +49,8 @@ record RootPassphrase(Path safe, Path var) {
                     LABEL,
                     generator
                             .generate(new CMSProcessableByteArray(plain), cipher)
-                            .toASN1Structure().getEncoded("DER"));
+                            .toASN1Structure()
+                            .getEncoded("DER"));
         } catch (CMSException e) {
             throw new IOException("the encryption has failed: " + e.getMessage(), e);
         }

@@ -34,7 +34,9 @@ class RootPassphraseTest {
         byte[] plain =
                 new Programs(directory, directory, Channel.TIMEOUT)
                         .run(
-                                List.of("openssl cms -decrypt -inform PEM -pwri_password of-a".split(" ")),
+                                List.of(
+                                        "openssl cms -decrypt -inform PEM -pwri_password of-a"
+                                                .split(" ")),
                                 pem);
 
         assertThat(plain).asString(UTF_8).isEqualTo("pässword");

@@ -39,11 +39,6 @@ public record LogPosition(long id, long micros, String state, int trigger, boole
         return new LogPosition(0, micros, state, 0, false);
     }
 
-    /** After a reboot the module has not left its last state by a change of roles. */
-    public LogPosition afterBoot() {
-        return new LogPosition(id, micros, "", 0, false);
-    }
-
     public Step read(Line read) {
         int key = read.line().key();
         if (key != Message.LOCAL_STATE.key()) {
@@ -97,8 +92,13 @@ public record LogPosition(long id, long micros, String state, int trigger, boole
                         line.origin(),
                         line.key(),
                         isState ? next : null,
-                        isState && (isActive(next) || isActive(state))),
+                        isState && (isActive(next) || leavesActive(next))),
                 null);
+    }
+
+    /** A start does not count: the state before it may be the last one before a power loss. */
+    private boolean leavesActive(String next) {
+        return isActive(state) && !next.equals("WAIT Transient");
     }
 
     private static boolean isActive(String state) {

@@ -38,11 +38,12 @@ public record StatusView(StatusReport report) {
      * @param peerLost the modules that are ALONE on this node because the heartbeats have ceased
      */
     public static StatusView of(StatusReport report, Set<String> peerLost) {
+        List<String> alone = peerLost.stream().filter(new StatusView(report)::showsAlone).toList();
         List<Member> members =
                 report.members().stream()
                         .map(
                                 each ->
-                                        isOutdated(each, report.self(), peerLost)
+                                        isOutdated(each, report.self(), alone)
                                                 ? new Member(each.node(), "no heartbeat", List.of())
                                                 : each)
                         .toList();
@@ -54,7 +55,7 @@ public record StatusView(StatusReport report) {
         return new StatusView(Judgement.of(report.self(), members, others));
     }
 
-    private static boolean isOutdated(Member member, String self, Set<String> peerLost) {
+    private static boolean isOutdated(Member member, String self, List<String> peerLost) {
         return !member.node().equals(self)
                 && peerLost.stream()
                         .anyMatch(

@@ -76,7 +76,11 @@ class MessagesTest {
     @Test
     void people_do_not_get_the_states_of_a_node_that_returns_as_secondary() {
         List<Notification> joining =
-                events("", state("WAIT NotReady"), state("SECOND Transient"), state("SECOND Ready"));
+                events(
+                        "PRIM Ready",
+                        state("WAIT Transient"),
+                        state("SECOND Transient"),
+                        state("SECOND Ready"));
 
         assertThat(joining)
                 .noneMatch(Selection.FOR_PEOPLE::matches)
@@ -110,7 +114,9 @@ class MessagesTest {
     @Test
     void line_breaks_and_placeholders_in_a_log_line_stay_text() throws InvalidTarget {
         var digest =
-                new Digest(events("", Message.PRINT_EVENT.line("a\r\nBcc: \"x\" {{node}}")), List.of());
+                new Digest(
+                        events("", Message.PRINT_EVENT.line("a\r\nBcc: \"x\" {{node}}")),
+                        List.of());
 
         assertThat(digest.subject()).contains("a\\r\\nBcc").doesNotContain("\n");
         assertThat(digest.text()).doesNotContain("\nBcc");
@@ -123,7 +129,8 @@ class MessagesTest {
         assertThat(mail().mail())
                 .extracting("port", "protocol", "recipients")
                 .containsExactly(465, "smtps", List.of("b@example.com", "c@example.com"));
-        assertThatThrownBy(() -> mail(Map.of("protocol", "smtp"))).hasMessageContaining("smtp.host");
+        assertThatThrownBy(() -> mail(Map.of("protocol", "smtp")))
+                .hasMessageContaining("smtp.host");
         assertThatThrownBy(() -> mail(Map.of("host", "mail:25", "protocol", "smtp")))
                 .hasMessageContaining("without a protocol or port");
         assertThat(new MailFile(Map.of("smtp", Map.of("prot", 25))).warnings())

@@ -30,7 +30,6 @@ import safekit.core.notification.StatusView;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.notification.SenderService.Active;
 import safekit.node.admin.operation.Json;
-import safekit.node.admin.supervision.BootMark;
 import safekit.node.disk.DurableFile;
 import safekit.node.home.Home;
 
@@ -251,20 +250,13 @@ final class Collector implements AutoCloseable {
 
     private State load(long sinceMicros) throws IOException {
         changes.clear();
-        var boot = new BootMark(stateFile().resolveSibling("collector.boot"));
-        var loaded = new State(sinceMicros, Map.of(), List.of());
         if (Files.exists(stateFile())) {
             State stored = Json.read(State.class, Files.readString(stateFile()));
-            loaded = stored.sinceMicros() == sinceMicros ? stored : loaded;
+            if (stored.sinceMicros() == sinceMicros) {
+                return stored;
+            }
         }
-        if (boot.isNewBoot()) {
-            var logs = new TreeMap<>(loaded.logs());
-            logs.replaceAll((_, position) -> position.afterBoot());
-            loaded = new State(sinceMicros, logs, loaded.problems());
-            DurableFile.write(stateFile(), Json.write(loaded));
-            boot.set();
-        }
-        return loaded;
+        return new State(sinceMicros, Map.of(), List.of());
     }
 
     private static boolean hasPassed(long sinceNanos, Duration duration) {
