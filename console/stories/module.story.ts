@@ -265,6 +265,11 @@ test('each tab says what it can while a node is down', async ({ page }) => {
   }
   await expect(page.getByRole('row', { name: 'state.local' })).toContainText('SECOND');
   await review(page, 'module-down');
+  await openConsole(page, node1);
+  const debug = await choose(page.getByRole('article', { name: 'notes' }), 'Download the snapshot');
+  await expect(debug).toContainText('node2 is unreachable and will be left out.');
+  await review(page, 'debug-down');
+  await openConsole(page, node1, `${NOTES}/nodes/node2`);
 
   await openTab(page, 'Log');
   await node2.powerOn();
