@@ -136,7 +136,7 @@ final class Secrets {
             String value;
             if (fromTerminal) {
                 Console console = System.console();
-                char[] typed = console == null ? null : console.readPassword(each.label() + ": ");
+                char[] typed = console == null ? null : console.readPassword("%s: ", each.label());
                 value = typed == null ? null : new String(typed);
             } else {
                 if (lines == null) {
