@@ -18,6 +18,8 @@ public final class Anonymizer {
     private final AddressRules addressRules = new AddressRules(identifiers);
     private final FileRules fileRules = new FileRules(identifiers);
 
+    public Anonymizer() {}
+
     public Identifiers identifiers() {
         return identifiers;
     }

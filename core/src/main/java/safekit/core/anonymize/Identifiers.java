@@ -21,6 +21,8 @@ public final class Identifiers {
     private final Set<String> kept = new TreeSet<>();
     private final NetworkMap networks = new NetworkMap();
 
+    Identifiers() {}
+
     /** An original and its replacement. */
     public record Entry(Kind kind, String original, String anonymized) {
         /** Whether an occurrence counts if it stands at this place, perhaps in a longer word. */
