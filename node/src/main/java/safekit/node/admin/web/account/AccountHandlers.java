@@ -62,7 +62,7 @@ public final class AccountHandlers {
                     }
                     return user;
                 });
-        confirm(call, "Added the user %s with the role %s".formatted(name, user.role()));
+        call.step("Added the user %s with the role %s".formatted(name, user.role()));
         if (method != WebConfig.Authentication.FILE) {
             String edit =
                     switch (method) {
@@ -81,7 +81,7 @@ public final class AccountHandlers {
         String name = call.get(USER_NAME);
         String hash = Passwords.hash(call.get(PASSWORD));
         accounts.changeUser(name, users -> new User(existing(users, name).role(), hash));
-        confirm(call, "Changed the password of " + name);
+        call.step("Changed the password of " + name);
         entries.distribute(call);
     }
 
@@ -96,7 +96,7 @@ public final class AccountHandlers {
                     }
                     return new User(role, existing(users, name).hash());
                 });
-        confirm(call, "%s has the role %s".formatted(name, role));
+        call.step("%s has the role %s".formatted(name, role));
         entries.distribute(call);
     }
 
@@ -108,15 +108,8 @@ public final class AccountHandlers {
                     keepAnAdmin(users, name);
                     return null;
                 });
-        confirm(call, "Removed the user " + name);
+        call.step("Removed the user " + name);
         entries.distribute(call);
-    }
-
-    /** A REST client would find the confirmation among the warnings, and has the status code. */
-    private static void confirm(Call call, String text) {
-        if (!call.caller().isWebUser()) {
-            call.step(text);
-        }
     }
 
     /** Fails if the user is the only Admin with a password, or the only Admin at all. */
@@ -183,7 +176,7 @@ public final class AccountHandlers {
                     accounts.keys().delete(name);
                     return true;
                 });
-        confirm(call, "Deleted the API key " + name);
+        call.step("Deleted the API key " + name);
         entries.distribute(call);
     }
 }
