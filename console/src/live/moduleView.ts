@@ -62,7 +62,7 @@ export function moduleView(
   const names = new Set([...status.nodes.map((each) => each.node), ...Object.keys(live.cluster)]);
   const all = [...names].map((node) => nodeView(module, node, status, live));
   const known = all.filter((each) => each.state || each.report);
-  const isComplete = mode === 'mirror' && known.length >= 2;
+  const isComplete = mode === 'light' || (mode === 'mirror' && known.length >= 2);
   const nodes = all.filter(
     (each) =>
       known.includes(each) ||
