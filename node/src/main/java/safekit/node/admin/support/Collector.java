@@ -63,8 +63,9 @@ record Collector(Home home, Path scratch) {
             Path directory = new DumpStore(module).save(dump.files(), Duration.ofSeconds(10));
             return new SavedFiles(directory.toString(), dump.size(), dump.warnings());
         } catch (CommandFailed failed) {
-            String command = "safekit snapshot -m %1$s /dev/shm/snapshot_%1$s.zip";
-            throw failed.advise("%s needs no disk", command.formatted(module.name()));
+            throw failed.advise(
+                    "%s needs no disk",
+                    "safekit snapshot -m %1$s /dev/shm/snapshot_%1$s.zip".formatted(module.name()));
         }
     }
 
