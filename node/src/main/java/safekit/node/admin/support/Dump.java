@@ -30,6 +30,9 @@ final class Dump {
     private static final int MAX_USERLOG_BYTES = 1 << 20;
     private static final int MAX_USERLOGS_BYTES = 8 << 20;
 
+    private static final String NEED_MASKING =
+            "the status, health check, logs, journal, resources, state files and configurations";
+
     private static final String NODE_FILES = "{drained,safeadmin.incarnation,safeadmin.boot}";
     private static final String MODULE_FILES =
             "{id,incarnation,pair,loopcounter,standin,synctime,addresses,usersetting.*,maintenance,"
@@ -66,25 +69,30 @@ final class Dump {
                     new Configurations(new TreeMap<>(), new TreeMap<>(), new Redactor(List.of()));
         }
         var dump = new Dump(module, new DumpFiles(configurations.redactor(), deadline));
-        dump.startReports();
-        new DatabaseExports(module, scratch, dump.files).start();
-        new SystemReports(module, dump.files).start();
-        dump.startStoredFiles();
+        var system = new SystemReports(module, dump.files);
         if (failure == null) {
+            dump.startStatus();
+            new DatabaseExports(module, scratch, dump.files).start();
+            system.startJournal();
+            dump.startStoredFiles();
             dump.startUserFiles();
         } else {
-            // Without the secrets of the configurations, these could not be masked.
-            dump.files.fail("the configurations and the output of scripts", failure);
+            dump.files.fail(NEED_MASKING, "the secrets to mask in them cannot be read: " + failure);
         }
+        dump.startReportsWithoutSecrets();
+        system.start();
         return new Started(dump.files, configurations);
     }
 
-    private void startReports() {
-        String name = module.name();
+    /** These reports quote log messages. */
+    private void startStatus() {
         askSafeadmin("status.txt", MonitoringOperations.STATUS.arguments());
         askSafeadmin(
                 "healthcheck.txt",
-                MonitoringOperations.HEALTHCHECK.arguments().with(Common.MODULE, name));
+                MonitoringOperations.HEALTHCHECK.arguments().with(Common.MODULE, module.name()));
+    }
+
+    private void startReportsWithoutSecrets() {
         askSafeadmin("clusterstate.txt", ClusterOperations.STATE.arguments());
         askSafeadmin("threads/safeadmin.txt", SupportOperations.THREADS.arguments());
         files.start(
@@ -100,6 +108,13 @@ final class Dump {
                     }
                 });
         files.startFile("clocks.txt", () -> Nodes.load(home).clockOffsets());
+        files.start(
+                "tuple.txt",
+                () -> {
+                    if (Files.exists(module.tupleSlots())) {
+                        files.add("tuple.txt", TupleFile.read(module.tupleSlots()) + "\n");
+                    }
+                });
     }
 
     private void askSafeadmin(String file, Arguments<?> query) {
@@ -116,13 +131,6 @@ final class Dump {
         copy("web/log/", home.var(), "httpd.log");
         copy("notifications/conf/", safe.resolve("conf/notifications"), "safenotif_conf.json");
         copy("notifications/", home.var().resolve("notifications"), "safenotif.log");
-        files.start(
-                "tuple.txt",
-                () -> {
-                    if (Files.exists(module.tupleSlots())) {
-                        files.add("tuple.txt", TupleFile.read(module.tupleSlots()) + "\n");
-                    }
-                });
     }
 
     private void startUserFiles() {

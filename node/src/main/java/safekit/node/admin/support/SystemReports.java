@@ -47,12 +47,16 @@ record SystemReports(ModuleHome module, DumpFiles files) {
         files.startFile("heartplug", this::node);
         files.startFile("threads/kernel.txt", this::kernelStacks);
         run("processes.txt", PROCESSES);
-        run("systemevt.txt", JOURNAL);
         run("last.txt", "last -x -n 50 reboot shutdown");
         run("network/addresses.txt", "ip -s address");
         run("network/routes.txt", "ip route show table all");
         run("network/neighbors.txt", "ip neighbor");
         run("network/sockets.txt", "ss -tuln");
+    }
+
+    /** Unlike the other reports, the journal repeats the module's log, so it may hold secrets. */
+    void startJournal() {
+        run("systemevt.txt", JOURNAL);
     }
 
     private String node() throws IOException {

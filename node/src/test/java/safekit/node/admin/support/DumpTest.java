@@ -1,0 +1,55 @@
+package safekit.node.admin.support;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import safekit.core.message.Message;
+import safekit.node.home.Home;
+import safekit.node.home.ModuleHome;
+import safekit.node.store.ModuleLog;
+
+class DumpTest {
+    @TempDir Path directory;
+    private ModuleHome module;
+
+    @BeforeEach
+    void install() throws IOException {
+        module = Home.of(directory.resolve("safekit"), "").module("db");
+        Files.createDirectories(module.userVar());
+        write("conf/userconfig.xml", "<var name='PASSWORD' value='hunter2'/>");
+    }
+
+    /** Writes a file that all users may read, whatever the umask is. */
+    private void write(String name, String text) throws IOException {
+        Path file = module.current().resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text);
+        for (Path each = file; each.startsWith(module.current()); each = each.getParent()) {
+            Files.setPosixFilePermissions(each, PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+    }
+
+    @Test
+    void what_cannot_be_masked_is_left_out_and_listed() throws IOException {
+        try (var log = new ModuleLog(module.log())) {
+            log.write(Message.PRINT_EVENT.line("logged in with hunter2"), 0);
+        }
+        Files.writeString(module.userVar().resolve("process.out"), "hunter2");
+        Files.createFile(module.current().resolveSibling("lastconfig")); // Not a directory.
+
+        DumpFiles.Result dump = Dump.collect(module, directory);
+
+        assertThat(dump.files()).containsKey("heartplug").doesNotContainKey("systemevt.txt");
+        assertThat(dump.files().values())
+                .noneMatch(bytes -> new String(bytes, UTF_8).contains("hunter2"));
+        assertThat(new String(dump.files().get(DumpFiles.MISSING), UTF_8))
+                .contains("logs, journal", "the secrets to mask in them cannot be read");
+    }
+}
