@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -19,23 +20,46 @@ public record SavedConfiguration(String date, Path archive) {
     public interface Visitor {
         /**
          * @param name the path below the module's directory
-         * @param restricted whether its mode keeps other users from reading it
+         * @param restricted whether its mode, or that of a directory, keeps other users from it
          */
         void visit(String name, boolean restricted, InputStream content) throws IOException;
     }
 
     public void read(Visitor visitor) throws IOException {
         try (var zip = new ZipFile(archive.toFile(), ArchiveEntries.OEM)) {
-            for (ZipEntry entry : Collections.list(zip.entries())) {
+            List<? extends ZipEntry> entries = Collections.list(zip.entries());
+            List<String> closedDirectories =
+                    entries.stream()
+                            .filter(entry -> entry.isDirectory() && denies(entry, 'x'))
+                            .map(SavedConfiguration::prefix)
+                            .toList();
+            for (ZipEntry entry : entries) {
                 if (!entry.isDirectory()) {
-                    ArchiveEntries.Access access = ArchiveEntries.access(entry);
-                    boolean restricted = access != null && !access.mode().matches(".{6}r..");
+                    String name = name(entry);
+                    boolean restricted =
+                            denies(entry, 'r')
+                                    || closedDirectories.stream().anyMatch(name::startsWith);
                     try (InputStream in = zip.getInputStream(entry)) {
-                        visitor.visit(
-                                new String(ArchiveEntries.name(entry), UTF_8), restricted, in);
+                        visitor.visit(name, restricted, in);
                     }
                 }
             }
         }
+    }
+
+    private static String name(ZipEntry entry) {
+        return new String(ArchiveEntries.name(entry), UTF_8);
+    }
+
+    /** The beginning of the names of all files in a directory; empty for the module's own. */
+    private static String prefix(ZipEntry directory) {
+        String name = name(directory);
+        return name.equals("./") ? "" : name.endsWith("/") ? name : name + "/";
+    }
+
+    /** Whether users other than the owner and the group lack this permission. */
+    private static boolean denies(ZipEntry entry, char permission) {
+        ArchiveEntries.Access access = ArchiveEntries.access(entry);
+        return access != null && access.mode().indexOf(permission, 6) < 0;
     }
 }

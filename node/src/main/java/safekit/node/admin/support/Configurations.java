@@ -52,6 +52,10 @@ record Configurations(
         final SortedMap<String, String> omitted = new TreeMap<>();
         final Set<String> secrets = new HashSet<>();
         private final Set<String> seen = new HashSet<>();
+
+        /** Configurations are read newest first, so this also covers a file's older copies. */
+        private final Set<String> restrictedNames = new HashSet<>();
+
         private long size;
 
         void read(SavedConfiguration saved, boolean include) {
@@ -65,11 +69,11 @@ record Configurations(
                             if (text != null) {
                                 learn(name, restricted, text);
                             }
+                            if (restricted) {
+                                restrictedNames.add(name);
+                            }
                             if (include) {
-                                add(
-                                        directory + "/module/" + name,
-                                        text,
-                                        obstacle(name, restricted));
+                                add(directory + "/module/" + name, text, obstacle(name));
                             }
                         });
             } catch (IOException e) {
@@ -78,14 +82,14 @@ record Configurations(
         }
 
         /** Why the allow-list excludes a file; null if it does not. */
-        private static @Nullable String obstacle(String name, boolean restricted) {
+        private @Nullable String obstacle(String name) {
             if (name.equals(USERCONFIG)) {
                 return null;
             }
             if (!name.startsWith("bin/") || name.contains("../")) {
                 return "only userconfig.xml and the scripts in bin are collected";
             }
-            if (restricted) {
+            if (restrictedNames.contains(name)) {
                 return "not all users may read it, so it may hold a secret";
             }
             return SecretPatterns.isSecretName(name) ? "its name suggests a secret" : null;

@@ -10,7 +10,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import safekit.core.message.Message;
+import safekit.node.admin.install.History;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.store.ModuleLog;
@@ -34,6 +37,32 @@ class DumpTest {
         for (Path each = file; each.startsWith(module.current()); each = each.getParent()) {
             Files.setPosixFilePermissions(each, PosixFilePermissions.fromString("rwxr-xr-x"));
         }
+    }
+
+    private void chmod(String name, String mode) throws IOException {
+        Files.setPosixFilePermissions(
+                module.current().resolve(name), PosixFilePermissions.fromString(mode));
+    }
+
+    private void apply() throws IOException {
+        new History(module.home()).keep(module, "root");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bin/db/login", "bin/db", "bin", ""})
+    void a_protected_script_is_left_out_with_its_older_copies(String closed) throws IOException {
+        write("bin/db/login", "connect ann sesame");
+        write("bin/db2", "echo public");
+        apply();
+        assertThat(Configurations.read(module).files()).containsValue("connect ann sesame");
+        chmod(closed, "rwxr-x---");
+        apply();
+
+        Configurations read = Configurations.read(module);
+
+        assertThat(read.files()).doesNotContainValue("connect ann sesame");
+        assertThat(read.omitted().keySet()).filteredOn(name -> name.endsWith("login")).hasSize(2);
+        assertThat(read.files().containsValue("echo public")).isEqualTo(closed.startsWith("bin/"));
     }
 
     @Test
