@@ -24,11 +24,15 @@ record SystemReports(ModuleHome module, DumpFiles files) {
     private static final String PROCESSES =
             "ps -eo pid,ppid,user:16,stat,etime,time,rss,wchan:24,comm --forest";
 
-    /** Not the whole journal, which has the command lines of sudo, for example. */
+    /**
+     * Not the whole journal, which has the command lines of sudo, for example. Nor the whole unit
+     * of safeadmin, in which applications run too. systemd labels the output of a unit with the
+     * name of its program.
+     */
     private static final String JOURNAL =
             "journalctl -q --no-pager -r -n 5000 -o short-iso-precise _TRANSPORT=kernel + _PID=1"
-                    + " + SYSLOG_IDENTIFIER=safekit + _SYSTEMD_UNIT=safeadmin.service"
-                    + " + _SYSTEMD_UNIT=safewebserver.service";
+                    + " + SYSLOG_IDENTIFIER=safekit + SYSLOG_IDENTIFIER=safeadmin"
+                    + " + SYSLOG_IDENTIFIER=safewebserver";
 
     private static final List<String> KERNEL_FILES =
             List.of(
