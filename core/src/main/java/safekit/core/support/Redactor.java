@@ -31,6 +31,10 @@ public final class Redactor {
             Pattern.compile(
                     "\\$[A-Z_][A-Z_0-9]*;?|\\$[{(].*|`.*|%\\w+%|\\*+|(?i:true|false|none|null)");
 
+    /** The innermost default of a shell variable, as in {@code ${1:-secret}}. */
+    private static final Pattern SHELL_DEFAULT =
+            Pattern.compile("\\$\\{\\w++:?[-=](?![\"']?\\$\\{)([\"']?)(?<value>[^}]{1,300}?)\\1}");
+
     private static final Pattern KEY = Pattern.compile("[0-9a-fA-F]{64}");
 
     private final Set<String> spellings = new HashSet<>();
@@ -59,6 +63,13 @@ public final class Redactor {
         spellings.add(base64.encodeToString(secret.getBytes(UTF_8)));
         // echo adds a newline, which changes the last character.
         spellings.add(base64.encodeToString((secret + "\n").getBytes(UTF_8)));
+        for (int offset = 0; offset < 3; offset++) {
+            // Within a longer text, such as user:password, the characters at both ends vary.
+            byte[] shifted = (" ".repeat(offset) + secret).getBytes(UTF_8);
+            int first = Math.ceilDiv(offset * 4, 3);
+            int end = Math.max(first, shifted.length * 4 / 3);
+            spellings.add(base64.encodeToString(shifted).substring(first, end));
+        }
         spellings.add(HexFormat.of().formatHex(secret.getBytes(UTF_8)));
         if (KEY.matcher(secret).matches()) {
             spellings.add(secret.toUpperCase(Locale.ROOT));
@@ -86,6 +97,12 @@ public final class Redactor {
                     grown |= secrets.add(at(macro.value(), text));
                 }
             }
+        }
+        for (String value : List.copyOf(secrets)) {
+            SHELL_DEFAULT
+                    .matcher(value)
+                    .results()
+                    .forEach(each -> secrets.add(each.group("value")));
         }
         return secrets;
     }

@@ -46,6 +46,7 @@ public final class SecretPatterns {
     private static final List<Pattern> NAMED =
             List.of(
                     compile(NAME + "[\"']?[ \\t]*+(?::?=|:(?!//))[ \\t]*+" + VALUE),
+                    compile("\\$\\{\\w{0,40}?" + NAME + ":[-=](?<value>[^}]{1,300}+)}"),
                     compile("(?<![\\w-])--?[\\w-]{0,20}?" + NAME + "[ \\t]++(?!-)" + VALUE),
                     compile(
                             "^[\\h#\\uFEFF]*+Define\\h++\\w{0,40}?"

@@ -108,6 +108,31 @@ class RedactorTest {
                                         .isEqualTo("a ******** b"));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "PASSWORD=${PASSWORD:-hunter2}",
+                "PASSWORD=\"${1:-hunter2}\"",
+                "PASSWORD=${A:-${B:-'hunter2'}}",
+                ": \"${DB_PASSWORD:=hunter2}\"",
+                "connect ann ${DB_PASSWORD:-\"hunter2\"}"
+            })
+    void the_default_of_a_shell_variable_is_a_secret(String script) {
+        var redactor = new Redactor(Redactor.secretsIn(script));
+
+        assertThat(redactor.mask("using hunter2")).isEqualTo("using ********");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"me:", "ann:", "root:"})
+    void base64_is_masked_at_every_alignment(String user) {
+        String login = user + "correct-horse";
+        String text = Base64.getEncoder().encodeToString((login + "@db").getBytes(UTF_8));
+
+        assertThat(new Redactor(List.of("correct-horse")).mask(text))
+                .matches("[^*]{4,7}\\*{8}[^*]{4,8}");
+    }
+
     @Test
     void a_key_is_masked_in_hexadecimal_and_in_base64() {
         String key = "0a1b2c3d".repeat(8);
