@@ -31,6 +31,9 @@ import safekit.node.home.ModuleHome;
  * {@code .safe} files in {@code SAFE/modules/lastconfig}.
  */
 public final class History {
+    /** Follows the author of edited files that a restore has replaced. */
+    static final String NOT_APPLIED = " (not applied)";
+
     private static final int KEPT = 20;
     private static final DateTimeFormatter FILE_DATE =
             DateTimeFormatter.ofPattern("yyyy-MM-dd_HH-mm-ss");
@@ -148,7 +151,7 @@ public final class History {
             }
             String edited = ConfigSignature.of(module.current()).hex();
             if (!edited.equals(ConfigSignature.of(module.active()).hex())) {
-                keep(module, author + " (not applied)");
+                keep(module, author + NOT_APPLIED);
             }
             FileTree.exchange(draft, module.current());
             DurableFile.syncDirectory(FileTree.parent(draft));

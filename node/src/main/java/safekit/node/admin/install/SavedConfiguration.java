@@ -25,6 +25,13 @@ public record SavedConfiguration(String date, Path archive) {
         void visit(String name, boolean restricted, InputStream content) throws IOException;
     }
 
+    public boolean wasApplied() throws IOException {
+        try (var zip = new ZipFile(archive.toFile(), ArchiveEntries.OEM)) {
+            String author = zip.getComment();
+            return author == null || !author.endsWith(History.NOT_APPLIED);
+        }
+    }
+
     public void read(Visitor visitor) throws IOException {
         try (var zip = new ZipFile(archive.toFile(), ArchiveEntries.OEM)) {
             List<? extends ZipEntry> entries = Collections.list(zip.entries());

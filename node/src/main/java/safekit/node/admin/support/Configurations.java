@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -36,11 +35,8 @@ record Configurations(
 
     static Configurations read(ModuleHome module) throws IOException {
         var reader = new Reader();
-        List<SavedConfiguration> saved = new History(module.home()).saved(module);
         // Logs outlive three configurations, so the secrets of the older ones are masked too.
-        for (int i = 0; i < saved.size(); i++) {
-            reader.read(saved.get(i), i < IN_SNAPSHOT);
-        }
+        new History(module.home()).saved(module).forEach(reader::read);
         reader.learnFromNode(module);
         var redactor = new Redactor(reader.secrets);
         reader.files.replaceAll((_, text) -> redactor.mask(text));
@@ -57,10 +53,12 @@ record Configurations(
         private final Set<String> restrictedNames = new HashSet<>();
 
         private long size;
+        private int applied;
 
-        void read(SavedConfiguration saved, boolean include) {
+        void read(SavedConfiguration saved) {
             String directory = "config_" + saved.date().replace('-', '_');
             try {
+                boolean include = saved.wasApplied() && applied++ < IN_SNAPSHOT;
                 saved.read(
                         (name, restricted, in) -> {
                             byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import safekit.api.CommandFailed;
 import safekit.core.message.Message;
 import safekit.node.admin.install.History;
 import safekit.node.home.Home;
@@ -63,6 +64,26 @@ class DumpTest {
         assertThat(read.files()).doesNotContainValue("connect ann sesame");
         assertThat(read.omitted().keySet()).filteredOn(name -> name.endsWith("login")).hasSize(2);
         assertThat(read.files().containsValue("echo public")).isEqualTo(closed.startsWith("bin/"));
+    }
+
+    @Test
+    void edits_that_were_never_applied_are_skipped_but_their_secrets_are_masked()
+            throws IOException, CommandFailed {
+        for (int version = 1; version <= 4; version++) {
+            write("bin/start_prim", "echo " + version);
+            apply();
+        }
+        write("bin/start_prim", "PASSWORD=draft-secret");
+        var history = new History(module.home());
+        history.restore(module, history.saved(module).getFirst().date(), "root");
+
+        Configurations read = Configurations.read(module);
+
+        assertThat(history.saved(module)).hasSize(5);
+        assertThat(read.files().values())
+                .filteredOn(text -> !text.startsWith("<var"))
+                .containsExactly("echo 2", "echo 3", "echo 4");
+        assertThat(read.redactor().mask("draft-secret")).isEqualTo("********");
     }
 
     @Test
