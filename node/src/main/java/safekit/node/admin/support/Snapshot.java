@@ -33,6 +33,9 @@ final class Snapshot {
     private final AtomicLong size = new AtomicLong();
     private final List<String> warnings = new ArrayList<>();
 
+    /** By node, the text of the {@code missing.txt} next to its dumps. */
+    private final Map<String, String> missing = new LinkedHashMap<>();
+
     /** A zip file, and what it lacks. */
     @SuppressWarnings("ArrayRecordComponent") // Only written out, never compared.
     record Result(byte[] zip, List<String> warnings) {}
@@ -63,24 +66,32 @@ final class Snapshot {
         var failures = new LinkedHashMap<String, CommandFailed>();
         for (Map.Entry<String, Deadline.Pending<Result>> each : parts.entrySet()) {
             String node = each.getKey();
-            String directory = "snapshot_%s_%s/%s/".formatted(node, module, module);
             try {
                 Result part = each.getValue().await();
-                archive.addAll(directory, part.zip());
+                archive.addAll(directory(node), part.zip());
                 part.warnings().forEach(warning -> warnings.add(node + ": " + warning));
             } catch (CommandFailed failed) {
                 failures.put(node, failed);
                 warnings.add(
                         "nothing was collected from %s: %s".formatted(node, failed.sentence()));
-                archive.add(
-                        directory + DumpFiles.MISSING,
-                        "FAILED   everything: " + failed.sentence() + "\n");
+                noteMissing(node, "everything", failed);
             }
         }
         if (failures.size() == parts.size()) {
             throw failures.getOrDefault(nodes.own(), failures.firstEntry().getValue());
         }
+        for (Map.Entry<String, String> each : missing.entrySet()) {
+            archive.add(directory(each.getKey()) + DumpFiles.MISSING, each.getValue());
+        }
         return new Result(archive.finish(), warnings);
+    }
+
+    private String directory(String node) {
+        return "snapshot_%s_%s/%s/".formatted(node, module, module);
+    }
+
+    private void noteMissing(String node, String what, CommandFailed cause) {
+        missing.merge(node, "FAILED   %s: %s\n".formatted(what, cause.sentence()), String::concat);
     }
 
     private Nodes nodes() throws IOException {
@@ -88,7 +99,9 @@ final class Snapshot {
             return Deadline.after(TO_READ_CLUSTER).run(() -> Nodes.load(home));
         } catch (CommandFailed failed) {
             warnings.add("the other nodes are unknown: " + failed.sentence());
-            return Nodes.alone(home);
+            Nodes alone = Nodes.alone(home);
+            noteMissing(alone.own(), "the other nodes are unknown", failed);
+            return alone;
         }
     }
 
