@@ -107,7 +107,9 @@ class CleanAndUninstallTest extends OnTwoNodes {
         refused(node1.sh("echo no | safekit/safekit uninstall -all"), "not confirmed");
         node1.sh("mkdir var/volume && mount -t tmpfs tmpfs var/volume").orThrow();
         refused(node1.sh("echo yes | safekit/safekit uninstall -all"), "var/volume. Unmount it");
-        node1.sh("umount var/volume").orThrow();
+        node1.sh("umount var/volume && echo mine > var/volume/data").orThrow();
+        refused(node1.sh("echo yes | safekit/safekit uninstall -all"), "not know", "var/volume");
+        node1.sh("rm var/volume/data").orThrow();
 
         String out = node1.sh("echo yes | safekit/safekit uninstall -all").orThrow().out();
 
