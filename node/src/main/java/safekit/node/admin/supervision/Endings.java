@@ -1,5 +1,8 @@
 package safekit.node.admin.supervision;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
@@ -7,6 +10,8 @@ import safekit.core.message.LogLine;
 import safekit.core.message.Message;
 import safekit.core.why.Ending;
 import safekit.node.admin.warden.Records;
+import safekit.node.disk.DurableFile;
+import safekit.node.home.ModuleHome;
 import safekit.node.store.LogEntry;
 import safekit.node.store.ModuleLog;
 
@@ -23,6 +28,29 @@ public record Endings(Records records) {
                         .filter(line -> line.text().contains("STOP"))
                         .isPresent();
         return stopped ? Ending.of(chain) : new Ending(false, false, "");
+    }
+
+    /** Whether a shutdown has stopped the module, even if its log was deleted since. */
+    public boolean wasShutDown(ModuleHome module) {
+        return records.transition(module.name(), Long.MAX_VALUE).state() == 0
+                ? Files.exists(shutdownMark(module))
+                : of(module.name()).shutdown();
+    }
+
+    /**
+     * Call this before the log is deleted. A shutdown leaves the {@link StartMark}, so without the
+     * log it would look like a crash.
+     */
+    public void rememberShutdown(ModuleHome module) throws IOException {
+        if (wasShutDown(module)) {
+            DurableFile.write(shutdownMark(module), "");
+        } else {
+            Files.deleteIfExists(shutdownMark(module));
+        }
+    }
+
+    private static Path shutdownMark(ModuleHome module) {
+        return module.userVar().resolve("log.shutdown");
     }
 
     /**

@@ -150,10 +150,10 @@ public final class ModuleConditions {
 
     private Condition ended(String module) {
         ModuleHome place = home.module(module);
-        Ending ending = endings.of(module);
-        if (ending.shutdown()) {
+        if (endings.wasShutDown(place)) {
             return Condition.shutDown(copy(place));
         }
+        Ending ending = endings.of(module);
         Condition.End end =
                 !Files.exists(place.log())
                         ? Condition.End.NEVER_RAN

@@ -14,6 +14,7 @@ import safekit.node.admin.install.Modules;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.supervision.BootStarts;
+import safekit.node.admin.supervision.Endings;
 import safekit.node.admin.supervision.RunningModule;
 import safekit.node.admin.supervision.StartMark;
 import safekit.node.admin.supervision.Stops;
@@ -105,6 +106,7 @@ public record CleanHandlers(
         String name = module.name();
         // A module without a log has never run, which status must still report.
         if (Files.exists(module.log())) {
+            new Endings(records).rememberShutdown(module);
             if (!Cleanup.MODULE_LOG.empty(module.log())) {
                 if (supervisor.runs(name)) {
                     throw RunningModule.refusal(name, "is running, and its log is corrupt");
