@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -148,6 +149,45 @@ class SnapshotTest extends OnTwoNodes {
             assertThat(zip.inDump(node, "why.txt")).contains("notes");
             assertThat(zip.inDump(node, "tuple.txt")).contains("standing");
         }
+    }
+
+    @Test
+    @Tag("slow")
+    void a_snapshot_holds_no_api_key_passphrase_or_secret_of_a_notification_target()
+            throws IOException {
+        String signingKey = "hook-s1gning-k3y";
+        String mailPassword = "mail-0ctopus-ink";
+        String apiKey = node1.safekit("apikey", "create", "Monitor", "ci").orThrow().out().strip();
+        var texts = new ArrayList<>(List.of(signingKey, mailPassword, apiKey));
+        try {
+            // Nothing listens on port 1, so the test delivery fails and is reported.
+            notification("set webhook hook --url http://127.0.0.1:1/ --secret " + signingKey)
+                    .orThrow();
+            notification(
+                            "set mail ops --host 127.0.0.1 --port 1 --from a@example.test"
+                                    + " --to b@example.test --login robot --password "
+                                    + mailPassword)
+                    .orThrow();
+            assertThat(notification("test").exit()).isEqualTo(1);
+            for (Node node : pair.nodes()) {
+                String print = node.safe() + "/private/bin/print_default_root_passphrase";
+                texts.add(node.sh(print).orThrow().out().strip());
+            }
+            snapshot(node1, "/tmp/targets.zip");
+        } finally {
+            notification("disable").orThrow(); // A failing target would change the status.
+        }
+
+        Map<String, byte[]> secrets = allSecrets();
+        texts.forEach(each -> secrets.put(each, each.getBytes(UTF_8)));
+        SnapshotZip zip = SnapshotZip.read(node1, "/tmp/targets.zip");
+        holdsNone(zip, secrets);
+        assertThat(zip.inDump(node1, "commandlog.txt")).contains("apikey create", "set webhook");
+    }
+
+    private Outcome notification(String arguments) {
+        String line = "%s/safekit notification %s".formatted(node1.safe(), arguments);
+        return node1.host().exec(DEADLINE, "sh", "-c", line);
     }
 
     @Test
