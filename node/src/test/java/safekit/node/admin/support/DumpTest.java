@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import safekit.api.CommandFailed;
 import safekit.core.message.Message;
 import safekit.node.admin.install.History;
+import safekit.node.disk.FileTree;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.store.ModuleLog;
@@ -33,9 +34,9 @@ class DumpTest {
     /** Writes a file that all users may read, whatever the umask is. */
     private void write(String name, String text) throws IOException {
         Path file = module.current().resolve(name);
-        Files.createDirectories(file.getParent());
+        Files.createDirectories(FileTree.parent(file));
         Files.writeString(file, text);
-        for (Path each = file; each.startsWith(module.current()); each = each.getParent()) {
+        for (Path each = file; each.startsWith(module.current()); each = FileTree.parent(each)) {
             Files.setPosixFilePermissions(each, PosixFilePermissions.fromString("rwxr-xr-x"));
         }
     }
