@@ -11,6 +11,15 @@ import safekit.core.notification.Target;
 interface Channel extends AutoCloseable {
     Duration TIMEOUT = Duration.ofSeconds(30);
 
+    /** Some recipients have the message. The same channel repeats it only for the others. */
+    final class Deferred extends IOException {
+        private static final long serialVersionUID = 1;
+
+        Deferred(String message) {
+            super(message);
+        }
+    }
+
     /** Decrypts the secrets of the target, and contacts nobody yet. */
     static Channel open(Target target, Path safe, Path var) throws IOException {
         var secrets = new RootPassphrase(safe, var);

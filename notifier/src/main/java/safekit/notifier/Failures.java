@@ -19,7 +19,8 @@ final class Failures {
 
     /** One short line. */
     static String describe(Exception failure) {
-        boolean worded = failure.getClass() == IOException.class;
+        boolean worded =
+                failure.getClass() == IOException.class || failure instanceof Channel.Deferred;
         String text = worded ? String.valueOf(failure.getMessage()) : failure.toString();
         return ExternalText.printable(text.strip().replaceAll("\\s+", " "));
     }

@@ -10,19 +10,33 @@ import jakarta.mail.Transport;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
-import java.util.Arrays;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Properties;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import safekit.core.notification.Digest;
+import safekit.core.notification.Notification;
 import safekit.core.notification.Target;
 
 /** Sends plain text through an SMTP server. */
 final class MailChannel implements Channel {
     private static final String UTF_8 = "UTF-8";
 
+    /** Outlasts greylisting. Some servers defer a mistyped domain forever. */
+    private static final Duration MAX_DEFERRAL = Duration.ofHours(1);
+
     private final Target.Mail mail;
     private final String password;
     private final Session session;
+
+    /** The recipients that have accepted the mail that ends with the event {@link #lastEvent}. */
+    private final Set<Address> reached = new LinkedHashSet<>();
+
+    private String lastEvent = "";
+    private @Nullable Long deferredSinceNanos;
 
     MailChannel(Target.Mail mail, RootPassphrase secrets) throws IOException {
         this.mail = mail;
@@ -51,34 +65,63 @@ final class MailChannel implements Channel {
     @Override
     public @Nullable String send(Digest digest) throws IOException {
         String server = "%s port %d".formatted(mail.host(), mail.port());
+        Notification last = digest.events().getLast();
+        if (!last.id().equals(lastEvent)) {
+            lastEvent = last.id();
+            reached.clear();
+        }
+        var waiting = new ArrayList<Address>();
         try {
             MimeMessage message = compose(digest);
+            waiting.addAll(List.of(message.getAllRecipients()));
+            waiting.removeAll(reached);
             Transport transport = session.getTransport("smtp");
             boolean login = !mail.user().isEmpty();
             transport.connect(
                     mail.host(), mail.port(), login ? mail.user() : null, login ? password : null);
             try {
-                transport.sendMessage(message, message.getAllRecipients());
+                transport.sendMessage(message, waiting.toArray(Address[]::new));
             } finally {
                 quit(transport);
             }
+            deferredSinceNanos = null;
             return null;
         } catch (AuthenticationFailedException e) {
             throw new IOException(
                     "%s refuses the login of %s: %s".formatted(server, mail.user(), e.getMessage()),
                     e);
         } catch (SendFailedException e) {
-            Address[] sent = e.getValidSentAddresses();
-            if (sent == null || sent.length == 0) {
+            reached.addAll(listOf(e.getValidSentAddresses()));
+            if (reached.isEmpty()) {
                 throw Failures.ofServer(server + " refuses the mail", e);
             }
+            waiting.removeAll(reached);
+            waiting.removeAll(listOf(e.getInvalidAddresses()));
             String what =
                     "the mail has reached only %s, because %s refuses the other recipients"
-                            .formatted(Arrays.toString(sent), server);
-            return Failures.describe(Failures.ofServer(what, e));
+                            .formatted(reached, server);
+            String refusal = Failures.describe(Failures.ofServer(what, e));
+            if (!waiting.isEmpty() && mayDefer(last)) {
+                throw new Deferred(refusal);
+            }
+            deferredSinceNanos = null;
+            return refusal;
         } catch (MessagingException e) {
             throw Failures.ofServer(server, e);
         }
+    }
+
+    /** A keepalive is not repeated, because the next one replaces it. */
+    private boolean mayDefer(Notification last) {
+        if (deferredSinceNanos == null) {
+            deferredSinceNanos = System.nanoTime();
+        }
+        return System.nanoTime() - deferredSinceNanos < MAX_DEFERRAL.toNanos()
+                && !last.type().equals(Notification.KEEPALIVE);
+    }
+
+    private static List<Address> listOf(Address @Nullable [] addresses) {
+        return addresses == null ? List.of() : List.of(addresses);
     }
 
     private static void quit(Transport transport) {
