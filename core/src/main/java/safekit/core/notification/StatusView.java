@@ -153,6 +153,16 @@ public record StatusView(StatusReport report) {
             }
         }
         candidates.addAll(reachable);
-        return candidates.isEmpty() ? report.self() : candidates.getFirst();
+        return candidates.stream()
+                .filter(this::canSend)
+                .findFirst()
+                .orElse(candidates.isEmpty() ? report.self() : candidates.getFirst());
+    }
+
+    private boolean canSend(String node) {
+        return report.members().stream()
+                .filter(member -> member.node().equals(node))
+                .flatMap(member -> member.problems().stream())
+                .noneMatch(each -> DeliveryProblems.includes(Problem.of(each.matter())));
     }
 }

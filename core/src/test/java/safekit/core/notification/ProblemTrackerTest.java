@@ -134,6 +134,18 @@ class ProblemTrackerTest {
     }
 
     @Test
+    void the_secondary_reports_for_a_primary_that_cannot_send() {
+        Member stopped = member("node1", ModuleState.STOP, Substate.NotReady);
+        ReportedProblem down = DeliveryProblems.notRunning("journalctl");
+        Member mute = member("node2", ModuleState.ALONE, Substate.Ready, down);
+        var view = new StatusView(Judgement.of(self, List.of(stopped, mute), List.of()));
+
+        assertThat(view.problems())
+                .anyMatch(each -> each.problem().module().equals("db"))
+                .allMatch(each -> each.reporter().equals("node1"));
+    }
+
+    @Test
     void the_identity_ignores_amounts_but_not_names_and_addresses() {
         assertThat(key("the disk of node1 has hung for 59 s, 3.5 GB left (7 %) since 2026-12-01"))
                 .isEqualTo(
