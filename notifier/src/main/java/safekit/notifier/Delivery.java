@@ -46,6 +46,7 @@ final class Delivery {
     private Progress progress;
     private @Nullable Progress stored;
     private long readThrough;
+    private boolean sendFailed;
     private long retryMillis;
     private long nextAttempt = System.nanoTime();
     private long nextKeepalive = System.nanoTime();
@@ -116,6 +117,7 @@ final class Delivery {
         if (!now.equals(current)) {
             current = now;
             closeChannel();
+            sendFailed = false;
             retryMillis = 0;
             nextAttempt = System.nanoTime();
             rewind();
@@ -146,7 +148,7 @@ final class Delivery {
         // Opened in advance, because decrypting the secrets would delay an urgent message.
         if (channel == null) {
             channel = opener.open(now.target());
-            if (pending.isEmpty()) {
+            if (pending.isEmpty() && !sendFailed) {
                 progress = new Progress(readThrough, 0, progress.lastSuccess(), null, null);
             }
         }
@@ -193,7 +195,17 @@ final class Delivery {
     }
 
     private void send(Channel open, Digest message) throws IOException {
-        String refusal = open.send(message);
+        String refusal;
+        try {
+            refusal = open.send(message);
+        } catch (IOException e) {
+            sendFailed = true;
+            if (!(e instanceof Channel.Deferred)) {
+                closeChannel(); // The next one reads the system's CAs again.
+            }
+            throw e;
+        }
+        sendFailed = false;
         retryMillis = 0;
         progress = new Progress(progress.delivered(), 0, SpoolFiles.now(), null, null);
         if (refusal != null) {

@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import safekit.core.notification.Digest;
 import safekit.core.notification.Notification;
 import safekit.core.notification.Selection;
 import safekit.core.notification.Spool;
@@ -92,6 +93,29 @@ class DeliveryTest {
 
         assertThat(received()).hasSize(2).endsWith("event 8");
         assertThat(received().getFirst()).startsWith("Up to 7 older events were dropped");
+    }
+
+    @Test
+    void a_channel_is_closed_after_a_failure() throws IOException {
+        var closed = new ArrayList<String>();
+        var failing =
+                new Channel() {
+                    @Override
+                    public String send(Digest message) throws IOException {
+                        throw new IOException("unknown CA");
+                    }
+
+                    @Override
+                    public void close() {
+                        closed.add("closed");
+                    }
+                };
+        append(1);
+        var delivery = new Delivery(files, subscription, "node1", _ -> failing);
+
+        assertThat(delivery.turn(subscription.target(), "node1")).isPositive();
+        assertThat(closed).hasSize(1);
+        assertThat(files.progress(subscription).error()).isEqualTo("unknown CA");
     }
 
     @Test
