@@ -65,8 +65,21 @@ record ClusterTargets(Home home, SharedEntries entries) {
         return "off".equals(entries.all().get(ENABLED));
     }
 
-    void setEnabled(boolean on) throws IOException {
-        entries.put(ENABLED, on ? "on" : "off");
+    void enable() throws IOException {
+        entries.put(ENABLED, "on");
+    }
+
+    /**
+     * Writes nothing unless notifications are enabled: a first entry would start a lineage, which
+     * can replace the web accounts of another node.
+     */
+    void disable() throws IOException {
+        if (!isEnabled()) {
+            Map<String, String> _ = entries.exchangeWithAll(); // This node may be out of date.
+        }
+        if (isEnabled()) {
+            entries.put(ENABLED, "off");
+        }
     }
 
     /** Disables notifications until the next target is added. */

@@ -58,7 +58,7 @@ record TargetHandlers(Home home, ClusterTargets targets, SenderService service, 
         }
         targets.put(target);
         if (!targets.isTurnedOff()) {
-            targets.setEnabled(true);
+            targets.enable();
         }
         distribute(call);
         if (targets.find(name) == null) {
@@ -106,7 +106,7 @@ record TargetHandlers(Home home, ClusterTargets targets, SenderService service, 
     }
 
     private synchronized void enable(Call call) throws IOException {
-        targets.setEnabled(true);
+        targets.enable();
         for (NotificationStatus node : distribute(call)) {
             if (node.enabled() && node.targets().isEmpty()) {
                 call.warn(
@@ -121,7 +121,7 @@ record TargetHandlers(Home home, ClusterTargets targets, SenderService service, 
     }
 
     private synchronized void disable(Call call) throws IOException {
-        targets.setEnabled(false);
+        targets.disable();
         List<NotificationStatus> _ = distribute(call);
         call.step("Notifications are disabled.");
     }
