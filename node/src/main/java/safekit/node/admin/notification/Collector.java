@@ -205,7 +205,7 @@ final class Collector implements AutoCloseable {
         events.removeIf(
                 event -> targets.stream().noneMatch(to -> to.target().selection().matches(event)));
         if (!events.isEmpty()) {
-            service.queue().append(events);
+            service.append(events, active.settings());
         }
         // Lines without events can be read again, and a problem that flickers is not worth a sync.
         boolean store = !events.isEmpty() || !reporters(next).equals(reporters(state));

@@ -16,14 +16,19 @@ import safekit.node.disk.DurableFile;
 
 /** The writing end of the durable queue that safenotif reads. One thread appends and prunes. */
 record EventQueue(Path directory) {
-    /** The sequence number of the newest event; 0 if there has been none. */
-    long last() throws IOException {
+    /**
+     * The sequence number of the newest event; 0 if there has been none.
+     *
+     * @param used a number that is known to be used, even if the files were deleted
+     */
+    long last(long used) throws IOException {
         NavigableSet<Long> files = files();
-        return files.isEmpty() ? 0 : files.last();
+        return files.isEmpty() ? used : Math.max(used, files.last());
     }
 
-    void append(List<Notification> events) throws IOException {
-        long sequence = last();
+    /** Numbers the events after {@link #last}, and returns the number of the newest. */
+    long append(List<Notification> events, long used) throws IOException {
+        long sequence = last(used);
         var numbered = new ArrayList<Notification>();
         for (Notification each : events) {
             numbered.add(each.numbered(UUID.randomUUID().toString(), ++sequence));
@@ -31,6 +36,7 @@ record EventQueue(Path directory) {
         DurableFile.write(
                 directory.resolve(Spool.queueFile(sequence)),
                 Json.write(new Spool.Events(numbered)));
+        return sequence;
     }
 
     /** Deletes what all targets have received. The newest file stays, to continue the numbers. */

@@ -15,6 +15,7 @@ import safekit.api.notification.NotificationStatus;
 import safekit.api.notification.TargetInfo;
 import safekit.core.notification.DeliveryProblems;
 import safekit.core.notification.InvalidTarget;
+import safekit.core.notification.Notification;
 import safekit.core.notification.Spool;
 import safekit.core.notification.Spool.Progress;
 import safekit.core.notification.Spool.Settings;
@@ -42,6 +43,7 @@ final class SenderService implements AutoCloseable {
     private final ClusterTargets shared;
     private final ServiceControl control;
     private volatile @Nullable Active active;
+    private volatile long appended;
 
     // Guarded by this.
     private boolean prepared;
@@ -98,7 +100,7 @@ final class SenderService implements AutoCloseable {
             Subscription known = find(stored, each.name());
             subscriptions.add(
                     known == null
-                            ? new Subscription(UUID.randomUUID().toString(), queue().last(), each)
+                            ? new Subscription(UUID.randomUUID().toString(), last(stored), each)
                             : new Subscription(known.id(), known.after(), each));
         }
         var settings = new Settings(nodeName(), subscriptions);
@@ -181,6 +183,25 @@ final class SenderService implements AutoCloseable {
 
     EventQueue queue() {
         return new EventQueue(file(Spool.QUEUE));
+    }
+
+    /** Called by one thread only. Does not wait for a change of the settings. */
+    void append(List<Notification> events, Settings settings) throws IOException {
+        appended = queue().append(events, highestPosition(settings));
+    }
+
+    private long last(Settings settings) throws IOException {
+        return queue().last(highestPosition(settings));
+    }
+
+    /** A target skips all events up to its position, so no number may be used again. */
+    private long highestPosition(Settings settings) throws IOException {
+        long highest = appended;
+        for (Subscription each : settings.subscriptions()) {
+            Progress progress = progress(each);
+            highest = Math.max(highest, progress.delivered() + progress.pending());
+        }
+        return highest;
     }
 
     /** Called every few seconds. Returns what {@code safekit status} must report. */
