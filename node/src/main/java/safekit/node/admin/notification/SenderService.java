@@ -36,6 +36,7 @@ import safekit.node.store.Dates;
 final class SenderService implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(SenderService.class.getName());
     private static final Duration RESTART_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration START_INTERVAL = Duration.ofSeconds(20);
     private static final int MAX_REPORT_BYTES = 8192;
 
     private final Home home;
@@ -50,6 +51,7 @@ final class SenderService implements AutoCloseable {
     private boolean closed;
     private @Nullable String fileError;
     private long lastRunning = System.nanoTime();
+    private long lastRetry = System.nanoTime();
 
     /**
      * The settings while notifications are enabled.
@@ -217,6 +219,7 @@ final class SenderService implements AutoCloseable {
             problems.add(DeliveryProblems.notRunning(control.logCommand()));
         }
         control.supervise();
+        startAgainIfDue();
         if (fileError != null) {
             problems.add(DeliveryProblems.invalidFile(fileError));
         } else if (settings.subscriptions().isEmpty()) {
@@ -231,6 +234,20 @@ final class SenderService implements AutoCloseable {
             }
         }
         return problems;
+    }
+
+    /** systemd does not restart a unit that was stopped, or whose start job has failed. */
+    private void startAgainIfDue() {
+        long now = System.nanoTime();
+        if (Math.min(now - lastRunning, now - lastRetry) > START_INTERVAL.toNanos()) {
+            lastRetry = now;
+            try {
+                control.start();
+            } catch (IOException e) {
+                // safekit status reports that it is not running.
+                LOG.log(System.Logger.Level.DEBUG, "safenotif was not started: {0}", e);
+            }
+        }
     }
 
     /** The status of this node alone. */
