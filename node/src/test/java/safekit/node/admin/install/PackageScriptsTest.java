@@ -150,6 +150,15 @@ class PackageScriptsTest {
     }
 
     @Test
+    void safenotif_stops_before_a_change_of_version_and_starts_after_it() throws Exception {
+        write("var/notifications/enabled", "1\n");
+        assertThat(run("prerm", "upgrade", "2").calls())
+                .containsExactly("systemctl stop safenotif.service");
+        assertThat(run("postinst", "configure", "1").calls())
+                .endsWith("systemctl restart safenotif.service");
+    }
+
+    @Test
     void a_fresh_node_is_told_to_run_init_and_one_with_a_cluster_is_not() throws Exception {
         assertThat(run("postinst", "configure", "").said()).contains("\n    safekit init ");
         write("var/cluster/cluster.xml", "<cluster/>");
