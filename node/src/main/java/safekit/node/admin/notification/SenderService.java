@@ -1,7 +1,6 @@
 package safekit.node.admin.notification;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -37,7 +36,6 @@ final class SenderService implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(SenderService.class.getName());
     private static final Duration RESTART_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration START_INTERVAL = Duration.ofSeconds(20);
-    private static final int MAX_REPORT_BYTES = 8192;
 
     private final Home home;
     private final ClusterCommands cluster;
@@ -296,9 +294,7 @@ final class SenderService implements AutoCloseable {
         if (!Files.isRegularFile(file(name), LinkOption.NOFOLLOW_LINKS)) {
             return "";
         }
-        try (InputStream in = Files.newInputStream(file(name), LinkOption.NOFOLLOW_LINKS)) {
-            return new String(in.readNBytes(MAX_REPORT_BYTES), StandardCharsets.UTF_8);
-        }
+        return UntrustedFile.read(file(name));
     }
 
     @Override
