@@ -8,6 +8,7 @@ hosts=$PWD/target/hosts/$$ # The files of this trial.
 image=${TRIAL_ROOT:-$PWD/target/hosts/root}
 declare -A machine=() # The nspawn process of each host.
 background=           # A process of the trial that must not outlive it.
+server=               # Another one, which serves the hosts.
 
 fail() {
     echo "FAILED: $*" >&2
@@ -31,6 +32,7 @@ await() { # seconds, command that succeeds in the end
 clean() {
     local code=$? host one
     if [ -n "$background" ]; then kill "$background" 2>/dev/null || true; fi
+    if [ -n "$server" ]; then kill "$server" 2>/dev/null || true; fi
     if declare -F before_clean >/dev/null; then before_clean || true; fi
     for host in "${!machine[@]}"; do
         one=$(first "$host" 2>/dev/null) || continue
