@@ -2,7 +2,6 @@ package safekit.core.support;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
@@ -35,6 +34,7 @@ public final class Redactor {
     private static final Pattern SHELL_DEFAULT =
             Pattern.compile("\\$\\{\\w++:?[-=](?![\"']?\\$\\{)([\"']?)(?<value>[^}]{1,300}?)\\1}");
 
+    private static final Pattern RESERVED = Pattern.compile("[^\\w.*-]+");
     private static final Pattern KEY = Pattern.compile("[0-9a-fA-F]{64}");
 
     private final Set<String> spellings = new HashSet<>();
@@ -59,7 +59,8 @@ public final class Redactor {
         spellings.add(secret);
         spellings.add(secret.replace("'", "'\\''")); // As sh -x prints it.
         spellings.add(secret.replace("\\", "\\\\").replace("\"", "\\\""));
-        spellings.add(URLEncoder.encode(secret, UTF_8));
+        spellings.add(percentEncoded(secret));
+        spellings.add(percentEncoded(secret).replace("%20", "+")); // As in a form.
         spellings.add(base64.encodeToString(secret.getBytes(UTF_8)));
         // echo adds a newline, which changes the last character.
         spellings.add(base64.encodeToString((secret + "\n").getBytes(UTF_8)));
@@ -75,6 +76,12 @@ public final class Redactor {
             spellings.add(secret.toUpperCase(Locale.ROOT));
             spellings.add(base64.encodeToString(HexFormat.of().parseHex(secret)));
         }
+    }
+
+    private static String percentEncoded(String text) {
+        HexFormat escapes = HexFormat.of().withPrefix("%").withUpperCase();
+        return RESERVED.matcher(text)
+                .replaceAll(found -> escapes.formatHex(found.group().getBytes(UTF_8)));
     }
 
     private static String unescapeXml(String text) {
