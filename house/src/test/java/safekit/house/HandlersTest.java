@@ -25,6 +25,8 @@ class HandlersTest {
                         "safekit.node.admin.operation",
                         "safekit.node.admin.link",
                         "safekit.node.admin.web.gateway")
+                .and() // The transports of SNMP's socket and of the collector's pipe.
+                .haveNameNotMatching(".*\\.(snmp\\.SnmpCommands.*|support\\.Main)")
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching("safekit\\.node\\.local\\.Answer|safekit\\.api\\.Printer")
