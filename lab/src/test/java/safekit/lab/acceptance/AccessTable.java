@@ -30,6 +30,9 @@ record AccessTable(ApiContract contract, String module, String ownAddress) {
     /** Actions that cannot be sent to another node, and do no harm with these arguments. */
     private static final Set<String> RUN_HERE = Set.of("init", "cluster invite", "cluster join");
 
+    /** Neither can these, which do nothing with a name that no target can have. */
+    private static final String TARGETS = "/notifications/(test|\\w+/\\{name})";
+
     /**
      * @param role null without a valid credential
      */
@@ -92,15 +95,17 @@ record AccessTable(ApiContract contract, String module, String ownAddress) {
     }
 
     private Map<String, String> replacements(Endpoint endpoint) {
+        String name = endpoint.path().matches(TARGETS) ? "in~valid" : ABSENT;
         return endpoint.method().equals("GET")
                 ? Map.of("module", module, "seconds", "1")
-                : Map.of("module", ABSENT, "name", ABSENT, "nodes", ABSENT, "wait", "60");
+                : Map.of("module", ABSENT, "name", name, "nodes", ABSENT, "wait", "60");
     }
 
     /** Unless an action is known to be harmless, it gets no node on which it could run. */
     private static boolean needsAbsentNode(Endpoint endpoint) {
         return !endpoint.method().equals("GET")
                 && !endpoint.path().matches("/(modules|users|apikey)\\b.*")
+                && !endpoint.path().matches(TARGETS)
                 && !json(endpoint).at("/schema/properties").has("nodes")
                 && !RUN_HERE.contains(endpoint.operation());
     }
