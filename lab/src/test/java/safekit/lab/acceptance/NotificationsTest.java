@@ -93,6 +93,9 @@ class NotificationsTest extends OnTwoNodes {
     @Test
     @Order(1)
     void the_survivor_sends_one_mail_for_a_failover_and_one_when_the_pair_is_back() {
+        // A power-off unplugs the network first. On a busy machine, node1 would have the time to
+        // notice that, and would rightly report it when it is back.
+        node1.host().pause();
         node1.host().powerOff();
 
         await("the first mail has arrived", () -> !receivers.mails().isEmpty());
