@@ -93,9 +93,10 @@ class NotificationsTest extends OnTwoNodes {
     @Test
     @Order(1)
     void the_survivor_sends_one_mail_for_a_failover_and_one_when_the_pair_is_back() {
-        // A power-off unplugs the network first. On a busy machine, node1 would have the time to
-        // notice that, and would rightly report it when it is back.
-        node1.host().pause();
+        // A power-off unplugs the network first. On a busy disk, SafeKit would have the time to
+        // notice that, and would rightly report it when node1 is back.
+        node1.killDaemon();
+        node1.host().processes("safekit.node.module.Main").keySet().forEach(node1.host()::kill);
         node1.host().powerOff();
 
         await("the first mail has arrived", () -> !receivers.mails().isEmpty());
