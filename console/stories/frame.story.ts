@@ -197,7 +197,7 @@ test('the console reports a lost node, and an upgrade after its return', async (
 
   // The lab's console may be the one that other stories use, so node1 gets a copy.
   await node1.sh(`cd $SAFE/web && cp -RL console new && mv console former && mv new console &&
-    sed -i 's|assets/index-|assets/newer-|' console/index.html`);
+    sed -i 's|assets/main-|assets/newer-|' console/index.html`);
   try {
     await lab.heal();
     await expect(notice).toBeHidden();
