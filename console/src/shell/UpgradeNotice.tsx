@@ -6,9 +6,9 @@ import { useLiveQuery } from '../live/hooks';
 
 /** The name of the first script contains a hash that covers all files of the console. */
 async function isReplaced(): Promise<boolean> {
-  const script = document.querySelector('script[type=module]')?.getAttribute('src') ?? '';
-  const response = await send(new Request(consoleRoot));
-  return !(await response.text()).includes(script);
+  const scripts = [...document.querySelectorAll('script[type=module]')];
+  const page = await (await send(new Request(consoleRoot))).text();
+  return scripts.some((script) => !page.includes(script.getAttribute('src') ?? ''));
 }
 
 /** Offers a reload when the node serves another console than the one that runs here. */
