@@ -26,16 +26,18 @@ export function useRefresh(
   refresh: () => Promise<unknown>,
   concerns: (event: ClusterEvent) => boolean,
 ) {
-  const progress = useRef({ running: false, again: false });
+  const progress = useRef<{ running: boolean; next?: typeof refresh }>({ running: false });
   useEvents(async (event) => {
     if (event.type !== 'SYNCED' && event.type !== 'GAP' && !concerns(event)) return;
     const current = progress.current;
-    current.again = true;
+    // A loop that is running must use the function of the latest rendering.
+    current.next = refresh;
     if (current.running) return;
     current.running = true;
-    while (current.again) {
-      current.again = false;
-      await refresh();
+    while (current.next) {
+      const next: typeof refresh = current.next;
+      current.next = undefined;
+      await next();
       await new Promise((resolve) => setTimeout(resolve, REFRESH_PAUSE_MS));
     }
     current.running = false;
