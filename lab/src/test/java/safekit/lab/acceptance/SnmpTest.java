@@ -14,6 +14,8 @@ class SnmpTest extends OnTwoNodes {
     private static final String BASE = ".1.3.6.1.4.1.107.175.10";
     private static final String MODULES = BASE + ".1.1.1";
     private static final String AGENT = " -v2c -c lab -t 60 -r 0 127.0.0.1 ";
+    private static final int RESTART = 3;
+    private static final int SWAP = 4;
 
     SnmpTest() {
         super(NotesModule.quick());
@@ -34,9 +36,9 @@ class SnmpTest extends OnTwoNodes {
                         resource(4, "state.remote") + "\"SECOND Ready\"",
                         resource(4, "usersetting.encryption") + "\"on\"");
 
-        assertThat(setAction(node2, 4).err()).contains("notWritable");
+        assertThat(setAction(node2, SWAP).err()).contains("notWritable");
         assertThat(node2.sh("ls var/snmp").out()).doesNotContain("sock");
-        setAction(node1, 4).orThrow();
+        setAction(node1, SWAP).orThrow();
         shows(node1, 4, "SECOND Ready");
         shows(node2, 3, "PRIM Ready");
         assertThat(node1.safekit("cmdlog").out()).contains("swap -m notes (snmp)");
@@ -44,7 +46,8 @@ class SnmpTest extends OnTwoNodes {
         node1.stop();
         shows(node1, 0, "STOP NotReady");
         shows(node2, 2, "ALONE Ready");
-        assertThat(setAction(node1, 4).err()).contains("inconsistentValue");
+        // Not another swap, which within 10 s of the first would count as a retransmission.
+        assertThat(setAction(node1, RESTART).err()).contains("inconsistentValue");
     }
 
     private static void startSnmpd(Node node, String directive, String option) {
