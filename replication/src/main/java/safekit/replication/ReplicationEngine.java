@@ -112,7 +112,7 @@ public final class ReplicationEngine implements AutoCloseable {
         this.report = report;
         this.events = events;
         this.clock = clock;
-        sender = new Sender(tree, clock, settings.extentSize(), traffic);
+        sender = new Sender(tree, clock, settings, traffic);
         meter = new Meter(traffic, sender, System.nanoTime());
         log = ChangeLog.of(settings, this::fail, () -> raise(Event.ActivityGrew::new));
         primary = new Primary(tree, sender, log, settings, () -> stall(APART));

@@ -52,7 +52,7 @@ class FiguresTest {
             pair.alone();
             Files.write(pair.primary.directory.resolve("file"), bytes());
             assertThat(pair.primary.replication.figures())
-                    .isEqualTo(new Figures(0, 0, 0, 0, 0, 0, 0, BYTES));
+                    .isEqualTo(new Figures(0, 0, 0, 0, 0, 0, 0, BYTES, 0, 0));
             assertThat(pair.primary.replication.figures()).isEqualTo(Figures.NONE);
         }
     }

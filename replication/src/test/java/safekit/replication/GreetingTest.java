@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import safekit.core.bytes.Bytes;
 import safekit.core.bytes.Refused;
+import safekit.core.replication.CommitWindow;
 import safekit.core.wire.ClusterKey;
 import safekit.core.wire.Header;
 import safekit.core.wire.Hello;
@@ -334,7 +335,10 @@ final class GreetingTest {
                 1 << 20,
                 SECONDS.toNanos(20),
                 SECONDS.toNanos(10),
-                new Tuning(false, new CopySettings(0, SECONDS.toNanos(20), 1, 1 << 20, 0)),
+                new Tuning(
+                        false,
+                        CommitWindow.WRITE,
+                        new CopySettings(0, SECONDS.toNanos(20), 1, 1 << 20, 0)),
                 SECONDS.toNanos(1),
                 1 << 20,
                 Path.of("/nowhere"));

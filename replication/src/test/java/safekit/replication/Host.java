@@ -23,6 +23,7 @@ import safekit.core.mirror.Beat;
 import safekit.core.mirror.Event;
 import safekit.core.mirror.Phase;
 import safekit.core.mirror.Verb;
+import safekit.core.replication.CommitWindow;
 import safekit.core.wire.ClusterKey;
 import safekit.core.wire.Header;
 import safekit.core.wire.Identity;
@@ -53,6 +54,8 @@ final class Host implements AutoCloseable {
     final ReplicationEngine replication;
     private final Selection selection;
     private final long copyBytesPerSecond;
+    private boolean onReceipt;
+    private CommitWindow commit = CommitWindow.WRITE;
     final List<Event> events = new ArrayList<>();
     final List<Report.Sent> copies = new ArrayList<>();
     final List<Report.Statistics> received = new ArrayList<>();
@@ -90,6 +93,7 @@ final class Host implements AutoCloseable {
         tree = new HandleTree(lower);
         calls = new CountedTree(tree);
         copyBytesPerSecond = options.copyBytesPerSecond;
+        onReceipt = options.onReceipt;
         var loopback = InetAddress.getLoopbackAddress();
         var settings =
                 new ReplicationSettings(
@@ -102,7 +106,7 @@ final class Host implements AutoCloseable {
                         8 << 20,
                         options.lockTimeoutNanos,
                         SECONDS.toNanos(10),
-                        tuning(options.onReceipt),
+                        tuning(),
                         MILLISECONDS.toNanos(100),
                         EXTENT,
                         base.resolve("logs" + node));
@@ -116,15 +120,23 @@ final class Host implements AutoCloseable {
                         reporter());
     }
 
-    private Tuning tuning(boolean onReceipt) {
+    private Tuning tuning() {
         return new Tuning(
                 onReceipt,
+                commit,
                 new CopySettings(copyBytesPerSecond, SECONDS.toNanos(20), 6, 1 << 20, 0));
     }
 
     /** {@code async} changes while the node runs. */
     void async(boolean onReceipt) {
-        replication.tune(tuning(onReceipt));
+        this.onReceipt = onReceipt;
+        replication.tune(tuning());
+    }
+
+    /** {@code commit} changes while the node runs. */
+    void commit(CommitWindow window) {
+        commit = window;
+        replication.tune(tuning());
     }
 
     private Report reporter() {

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import safekit.core.generation.Meeting;
+import safekit.core.replication.CommitWindow;
 import safekit.replication.settings.CopySettings;
 import safekit.replication.settings.Tuning;
 import safekit.replication.settings.Verification;
@@ -160,7 +161,7 @@ class VerifyTest {
             pair.quiesce();
             var small = new CopySettings(0, TimeUnit.SECONDS.toNanos(20), 1, zone, 0);
             pair.primary.replication.reopen();
-            pair.primary.replication.tune(new Tuning(true, small));
+            pair.primary.replication.tune(new Tuning(true, CommitWindow.WRITE, small));
             Verification view = verified(pair);
             assertThat(view.problem()).isEmpty();
             assertThat(view.differences()).isEmpty();
@@ -173,7 +174,7 @@ class VerifyTest {
     void any_packet_size_compares_the_same_blocks() throws Exception {
         try (var pair = pair()) {
             var odd = new CopySettings(0, TimeUnit.SECONDS.toNanos(20), 1, 100_000, 0);
-            pair.primary.replication.tune(new Tuning(true, odd));
+            pair.primary.replication.tune(new Tuning(true, CommitWindow.WRITE, odd));
             Verification view = verified(pair);
             assertThat(view.problem()).isEmpty();
             assertThat(view.differences()).isEmpty();

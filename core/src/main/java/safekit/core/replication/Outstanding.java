@@ -7,8 +7,12 @@ import safekit.core.base.Check;
  * be answered now. Nothing is allocated after construction. Single-threaded.
  *
  * <p>Under {@link Rule#PAIRED} a change that was sent is answered only when both nodes have done
- * it. Each change is taken for its answer exactly once. Its place becomes free when it was taken
- * and is done here, the oldest first.
+ * it, unless it fits into its {@link CommitWindow}. Then it is answered <em>early</em>, as soon as
+ * it is done here, and an fsync waits for it instead: see {@link #barrier}.
+ *
+ * <p>Each change is taken for its answer exactly once. Its place becomes free, the oldest first,
+ * when it was taken and is done here. An early change keeps its place until the secondary has
+ * confirmed it or no longer counts, so that a planned stop waits for it.
  */
 public final class Outstanding {
     /** When a change may be answered. */
@@ -34,10 +38,13 @@ public final class Outstanding {
     private static final int SYNC = 32;
     private static final int REMOTE_SYNCED = 64;
     private static final int FINISHED = 128;
+    private static final int EARLY = 256;
 
     private final int mask;
     private final int[] states;
     private final long[] starts;
+    private final long[] sizes;
+    private final CommitWindow[] windows;
     private final long[] ready;
     private long readyHead;
     private long readyTail;
@@ -45,6 +52,12 @@ public final class Outstanding {
     private long next = 1;
     private long confirmed;
     private long unsent;
+    private long earlyBytes;
+    private long newestEarly;
+
+    /** Up to this number, no change needs a confirmation: the rule has been ALONE since. */
+    private long waived;
+
     private boolean open;
     private boolean draining;
     private Rule rule = Rule.ALONE;
@@ -55,6 +68,8 @@ public final class Outstanding {
         mask = capacity - 1;
         states = new int[capacity];
         starts = new long[capacity];
+        sizes = new long[capacity];
+        windows = new CommitWindow[capacity];
         ready = new long[capacity];
     }
 
@@ -81,7 +96,12 @@ public final class Outstanding {
      * {@link #accepts} says yes.
      */
     public long begin(long now) {
-        return begin(now, 0);
+        return begin(now, 0, CommitWindow.WRITE);
+    }
+
+    /** Begins a change of so many bytes, which is answered early if it fits into the window. */
+    public long begin(long now, long bytes, CommitWindow window) {
+        return begin(now, bytes, window, 0);
     }
 
     /**
@@ -91,13 +111,15 @@ public final class Outstanding {
      * @param bothDisks whether the secondary's disk counts ({@code async="none"})
      */
     public long beginSync(long now, boolean bothDisks) {
-        return begin(now, bothDisks ? SYNC : 0);
+        return begin(now, 0, CommitWindow.WRITE, bothDisks ? SYNC : 0);
     }
 
-    private long begin(long now, int bits) {
+    private long begin(long now, long bytes, CommitWindow window, int bits) {
         Check.that(accepts(), "an operation begins only when it is accepted");
         long sequence = next++;
         starts[index(sequence)] = now;
+        sizes[index(sequence)] = bytes;
+        windows[index(sequence)] = window;
         states[index(sequence)] = open ? bits | TRAVELS : 0;
         unsent += open ? 0 : 1;
         return sequence;
@@ -122,8 +144,10 @@ public final class Outstanding {
         long from = Math.max(confirmed + 1, oldest);
         confirmed = Math.max(confirmed, upTo);
         for (long sequence = from; sequence <= upTo; sequence++) {
+            clearEarly(sequence);
             offer(sequence);
         }
+        release();
     }
 
     /**
@@ -178,11 +202,16 @@ public final class Outstanding {
                 "PAIRED needs a session in which everything outstanding travels");
         Check.that(rule != Rule.NOTHING || now == Rule.NOTHING, "NOTHING is for ever");
         rule = now;
+        waived = now == Rule.ALONE ? newest() : waived;
         readyHead = readyTail;
         for (long sequence = oldest; sequence < next; sequence++) {
             states[index(sequence)] &= ~QUEUED;
+            if (now == Rule.ALONE || now == Rule.NOTHING) {
+                clearEarly(sequence);
+            }
             offer(sequence);
         }
+        release();
     }
 
     public Rule rule() {
@@ -200,10 +229,45 @@ public final class Outstanding {
         return sequence;
     }
 
-    /** When a change that was taken had begun; {@link #NONE} when it was not sent. */
+    /**
+     * When a change that was taken had begun; {@link #NONE} when it was not sent or is answered
+     * early.
+     */
     public long sentAt(long sequence) {
         int i = index(sequence);
-        return (states[i] & TRAVELS) == 0 ? NONE : starts[i];
+        return (states[i] & (TRAVELS | EARLY)) == TRAVELS ? starts[i] : NONE;
+    }
+
+    /**
+     * What an fsync that begins now must wait for: all changes that were answered early. It needs
+     * no message of its own, because the secondary confirms changes in their order.
+     */
+    public long barrier() {
+        return newestEarly;
+    }
+
+    /**
+     * Whether the fsync with this {@link #barrier} may succeed: the secondary has confirmed
+     * everything before it, or can no longer take over. Otherwise it waits, and fails under {@link
+     * Rule#NOTHING}.
+     */
+    public boolean passed(long barrier) {
+        return barrier <= Math.max(confirmed, waived);
+    }
+
+    /** Bytes of the early changes that the secondary has not confirmed. */
+    public long unconfirmedBytes() {
+        return earlyBytes;
+    }
+
+    /** The age of the oldest early change that the secondary has not confirmed; 0 if none. */
+    public long unconfirmedNanos(long now) {
+        for (long sequence = oldest; sequence < next; sequence++) {
+            if ((states[index(sequence)] & EARLY) != 0) {
+                return now - starts[index(sequence)];
+            }
+        }
+        return 0;
     }
 
     /**
@@ -225,7 +289,7 @@ public final class Outstanding {
         draining = on;
     }
 
-    /** Whether no change waits for its answer. */
+    /** Whether no change waits for its answer, and no early one for its confirmation. */
     public boolean empty() {
         return oldest == next;
     }
@@ -262,18 +326,43 @@ public final class Outstanding {
 
     private void offer(long sequence) {
         int i = index(sequence);
-        if ((states[i] & (QUEUED | TAKEN)) != 0 || !answerable(sequence)) {
+        if ((states[i] & (QUEUED | TAKEN)) != 0) {
             return;
         }
-        states[i] |= QUEUED;
-        ready[(int) readyTail++ & mask] = sequence;
+        if (rule == Rule.PAIRED && fitsWindow(sequence)) {
+            states[i] |= EARLY;
+            earlyBytes += sizes[i];
+            newestEarly = Math.max(newestEarly, sequence);
+        }
+        if (answerable(sequence)) {
+            states[i] |= QUEUED;
+            ready[(int) readyTail++ & mask] = sequence;
+        }
+    }
+
+    private boolean fitsWindow(long sequence) {
+        int i = index(sequence);
+        CommitWindow window = windows[i];
+        if (!window.answersEarly() || (states[i] & (LOCAL | EARLY)) != LOCAL || remote(sequence)) {
+            return false;
+        }
+        long lag = starts[i] - starts[index(Math.max(confirmed + 1, oldest))];
+        return earlyBytes + sizes[i] <= window.bytes() && lag < window.nanos();
+    }
+
+    private void clearEarly(long sequence) {
+        int i = index(sequence);
+        if ((states[i] & EARLY) != 0) {
+            states[i] &= ~EARLY;
+            earlyBytes -= sizes[i];
+        }
     }
 
     private boolean answerable(long sequence) {
         boolean local = (states[index(sequence)] & LOCAL) != 0;
         return switch (rule) {
             case ALONE -> local;
-            case PAIRED -> local && remote(sequence);
+            case PAIRED -> local && (remote(sequence) || (states[index(sequence)] & EARLY) != 0);
             case FROZEN -> false;
             case NOTHING -> true;
         };
@@ -290,7 +379,7 @@ public final class Outstanding {
     private void release() {
         while (oldest < next) {
             int state = states[index(oldest)];
-            if ((state & FINISHED) == 0 || (state & LOCAL) == 0) {
+            if ((state & (FINISHED | LOCAL | EARLY)) != (FINISHED | LOCAL)) {
                 return;
             }
             oldest++;

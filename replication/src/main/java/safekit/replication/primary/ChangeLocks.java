@@ -24,6 +24,9 @@ public final class ChangeLocks {
         /** The number of the operation, when it was sent before the change is made; else 0. */
         long sequence;
 
+        /** For an fsync, the early changes that it waits for. */
+        long barrier;
+
         @Nullable OperationsInFlight flight;
 
         /** Whether the operation with that number was a write with data. */

@@ -42,7 +42,9 @@ public final class Meter {
                             took.count(),
                             took.quantile(0.5),
                             took.quantile(0.99),
-                            sender.unsentBytes);
+                            sender.unsentBytes,
+                            sender.flight().outstanding().unconfirmedBytes(),
+                            TimeUnit.NANOSECONDS.toMillis(sender.unconfirmedNanos()));
             sender.unsentBytes = 0;
             took.clear();
             return figures;

@@ -1,5 +1,6 @@
 package safekit.replication.primary;
 
+import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -9,8 +10,8 @@ import safekit.linux.fuse.Reply;
 
 /**
  * Holds back the reply to each change of a program until {@link Outstanding} releases it: in a
- * pair, when this node has made the change and the secondary has confirmed it. Guarded by the
- * primary's lock.
+ * pair, when this node has made the change and, unless it is answered early, the secondary has
+ * confirmed it. The reply to an fsync waits for the early changes. Guarded by the primary's lock.
  */
 public final class OperationsInFlight {
     /** At most so many operations are in flight. */
@@ -22,6 +23,9 @@ public final class OperationsInFlight {
     private final LongSupplier clock;
     private final Latencies latencies;
     private final @Nullable Reply[] replies = new Reply[CAPACITY];
+    private final ArrayDeque<WaitingSync> syncs = new ArrayDeque<>();
+
+    private record WaitingSync(long barrier, Reply reply) {}
 
     /**
      * Begins with no operation in flight.
@@ -47,8 +51,32 @@ public final class OperationsInFlight {
         outstanding.localDone(sequence);
     }
 
+    /** Called when this node has done an fsync that waits for this {@link Outstanding#barrier}. */
+    void synced(long barrier, Reply reply) {
+        syncs.add(new WaitingSync(barrier, reply));
+    }
+
+    /** Whether the reply to this operation is still held back. */
+    boolean holds(long sequence) {
+        return sequence != Outstanding.NONE && replies[index(sequence)] != null;
+    }
+
     /** Moves the replies that may be sent now into {@code answers}. */
     void collect(Answers answers) {
+        collectChanges(answers);
+        for (int left = syncs.size(); left > 0; left--) {
+            WaitingSync sync = syncs.remove();
+            if (outstanding.passed(sync.barrier())) {
+                answers.add(sync.reply(), 0);
+            } else if (outstanding.rule() == Outstanding.Rule.NOTHING) {
+                answers.add(sync.reply(), EIO);
+            } else {
+                syncs.add(sync);
+            }
+        }
+    }
+
+    private void collectChanges(Answers answers) {
         long now = Outstanding.NONE;
         for (long sequence = outstanding.take();
                 sequence != Outstanding.NONE;

@@ -3,6 +3,7 @@ package safekit.replication.primary;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import safekit.core.replication.FileId;
@@ -108,7 +109,7 @@ public final class Primary {
         } finally {
             sender.answers(answers);
             sender.lock.unlock();
-            sender.flush();
+            sender.flush(changed.change().kind == Change.Kind.SYNC);
             answers.send();
         }
     }
@@ -271,7 +272,7 @@ public final class Primary {
     private void write(ChangeLocks.One one, Change change) {
         FileId file = one.file;
         log.fine().written(file.number(), file.generation(), change.offset, change.length);
-        one.sequence = sender.begin(false, false);
+        one.sequence = sender.begin(change.length);
         if (!sender.forwards()) {
             sender.unsentBytes += change.length;
             return;
@@ -286,12 +287,13 @@ public final class Primary {
 
     /**
      * Sends an fsync to the secondary under {@code async="none"}, so that it waits for that disk
-     * too.
+     * too. Otherwise it waits only for the changes that were answered early.
      */
     private void sync(ChangeLocks.One one, Change change) {
+        one.barrier = sender.flight().outstanding().barrier();
         if (sender.forwards() && !settings.acknowledgeOnReceipt()) {
             boolean known = sender.known.has(one.file);
-            one.sequence = sender.begin(true, known);
+            one.sequence = sender.beginSync(known);
             Operation operation =
                     known
                             ? new Operation.Sync(one.file, change.flags == 1)
@@ -303,15 +305,17 @@ public final class Primary {
     void after(FileChange changed, int errno, Reply reply) {
         sender.lock.lock();
         ChangeLocks.One one = sender.changeLocks.of(changed.change());
+        boolean awaited;
         try {
             ended(changed, one, errno, reply);
         } finally {
             sender.changeLocks.end(one);
             sender.answers(one.answers);
+            awaited = sender.flight().holds(one.sequence);
             sender.changed.signalAll();
             sender.lock.unlock();
         }
-        sender.flush();
+        sender.flush(awaited);
         one.answers.send();
     }
 
@@ -353,16 +357,21 @@ public final class Primary {
     }
 
     private static void done(FileChange changed, ChangeLocks.One one, Reply reply) {
-        OperationsInFlight flight = one.flight;
-        boolean over = flight == null || flight.outstanding().rule() == Outstanding.Rule.NOTHING;
-        if (one.sequence != 0 && flight != null) {
+        OperationsInFlight flight = Objects.requireNonNull(one.flight);
+        boolean over = flight.outstanding().rule() == Outstanding.Rule.NOTHING;
+        if (one.sequence != 0) {
             flight.done(one.sequence, over ? null : reply);
-        }
-        // A sync that nobody else shares was made all the same.
-        if (over && (one.sequence != 0 || changed.change().kind != Change.Kind.SYNC)) {
-            one.answers.add(reply, EIO);
-        } else if (one.sequence == 0) {
+            if (over) {
+                one.answers.add(reply, EIO);
+            }
+        } else if (changed.change().kind != Change.Kind.SYNC) {
+            one.answers.add(reply, over ? EIO : 0);
+        } else if (flight.outstanding().passed(one.barrier)) {
             one.answers.add(reply, 0);
+        } else if (over) {
+            one.answers.add(reply, EIO);
+        } else {
+            flight.synced(one.barrier, reply);
         }
     }
 
@@ -401,7 +410,7 @@ public final class Primary {
         if (!counts(one)) {
             return;
         }
-        one.sequence = sender.begin(false, false);
+        one.sequence = sender.begin(0);
         if (operation == null) {
             return;
         }

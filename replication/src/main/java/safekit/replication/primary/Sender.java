@@ -18,6 +18,7 @@ import safekit.core.replication.Outstanding;
 import safekit.core.wire.FrameType;
 import safekit.core.wire.Signal;
 import safekit.linux.fuse.Reply;
+import safekit.replication.settings.ReplicationSettings;
 import safekit.replication.stream.Encoding;
 import safekit.replication.stream.Link;
 import safekit.replication.stream.Traffic;
@@ -47,19 +48,20 @@ public final class Sender {
     private long session;
     private boolean forwards;
 
-    /** Whether a program that changes something waits for the secondary. */
+    /** Whether the rule is PAIRED. */
     private volatile boolean together;
 
     private boolean quiescing;
     private long checkpoints;
     private final LinkedHashSet<FileId> touched = new LinkedHashSet<>();
 
-    private final int extentSize;
+    private final ReplicationSettings settings;
 
-    public Sender(TreeAccess tree, LongSupplier clock, int extentSize, Traffic traffic) {
+    public Sender(
+            TreeAccess tree, LongSupplier clock, ReplicationSettings settings, Traffic traffic) {
         this.tree = tree;
         this.traffic = traffic;
-        this.extentSize = extentSize;
+        this.settings = settings;
         this.clock = clock;
         this.flight = new OperationsInFlight(clock, latencies);
         this.known = new KnownFiles(this, tree);
@@ -115,7 +117,7 @@ public final class Sender {
 
     /** Bytes of an extent in the logs. */
     public int extentSize() {
-        return extentSize;
+        return settings.extentSize();
     }
 
     public OperationsInFlight flight() {
@@ -228,14 +230,21 @@ public final class Sender {
     }
 
     /**
-     * Gives an operation of the application its number. If changes are sent, the caller then calls
+     * Gives a change of the application its number. If changes are sent, the caller then calls
      * {@link #travel}.
      */
-    long begin(boolean sync, boolean bothDisks) {
-        long now = clock.getAsLong();
-        return sync
-                ? flight.outstanding().beginSync(now, bothDisks)
-                : flight.outstanding().begin(now);
+    long begin(long bytes) {
+        return flight.outstanding().begin(clock.getAsLong(), bytes, settings.commit());
+    }
+
+    /** Gives an fsync that is sent to the secondary its number. */
+    long beginSync(boolean bothDisks) {
+        return flight.outstanding().beginSync(clock.getAsLong(), bothDisks);
+    }
+
+    /** The age of the oldest change that is answered and not confirmed. */
+    long unconfirmedNanos() {
+        return flight.outstanding().unconfirmedNanos(clock.getAsLong());
     }
 
     /**
@@ -272,22 +281,20 @@ public final class Sender {
     }
 
     /**
-     * Sends what is in the stream. The caller must not hold the lock, because this may wait for the
-     * network. During a reintegration another thread sends it, because the network is full of
-     * copied data.
+     * Sends what is in the stream: at once if a program waits for the secondary, and otherwise in a
+     * batch. The caller must not hold the lock, because this may wait for the network.
+     *
+     * @param awaited whether a program waits even with {@code commit="sync"}
      */
-    void flush() {
-        if (together) {
-            flushNow();
-        } else {
-            flushSoon();
-        }
-    }
-
-    private void flushNow() {
+    void flush(boolean awaited) {
         Link to = link;
-        if (to != null) {
+        if (to == null) {
+            return;
+        }
+        if (together && (awaited || !settings.commit().answersEarly())) {
             to.flush();
+        } else {
+            to.flushLater();
         }
     }
 
@@ -312,9 +319,13 @@ public final class Sender {
         if (!forwards || rule() == Outstanding.Rule.NOTHING) {
             return 0;
         }
-        long sequence = begin(false, false);
+        long sequence = flight.outstanding().begin(clock.getAsLong());
         travel(sequence, operation);
-        flushSoon();
+        if (together && settings.commit().answersEarly()) {
+            flush(false);
+        } else {
+            flushSoon();
+        }
         done(sequence, null);
         return sequence;
     }

@@ -11,6 +11,9 @@ package safekit.replication.settings;
  * @param median microseconds from sending to answering, half of them took at most this
  * @param slow microseconds, 99 of 100 took at most this
  * @param unsentBytes bytes of the application's writes that were not sent, for lack of a secondary
+ * @param unconfirmedBytes with {@code commit="sync"}, bytes of answered writes that the secondary
+ *     had not confirmed at the end of the interval
+ * @param unconfirmedMillis the age of the oldest answered change that it had not confirmed then
  */
 public record Figures(
         long replication,
@@ -20,7 +23,9 @@ public record Figures(
         long answered,
         long median,
         long slow,
-        long unsentBytes) {
+        long unsentBytes,
+        long unconfirmedBytes,
+        long unconfirmedMillis) {
     /** The figures of an interval in which nothing travelled. */
-    public static final Figures NONE = new Figures(0, 0, 0, 0, 0, 0, 0, 0);
+    public static final Figures NONE = new Figures(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 }

@@ -3,6 +3,7 @@ package safekit.replication.settings;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import safekit.core.replication.CommitWindow;
 import safekit.core.wire.ClusterKey;
 import safekit.core.wire.Identity;
 
@@ -44,6 +45,11 @@ public record ReplicationSettings(
     /** Whether {@code async="second"} is configured now. */
     public boolean acknowledgeOnReceipt() {
         return tuning.acknowledgeOnReceipt();
+    }
+
+    /** How far the application may run ahead of the secondary now. */
+    public CommitWindow commit() {
+        return tuning.commit();
     }
 
     /** How a reintegration that begins now copies. */

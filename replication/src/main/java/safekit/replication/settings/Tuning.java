@@ -1,8 +1,11 @@
 package safekit.replication.settings;
 
+import safekit.core.replication.CommitWindow;
+
 /** The settings of the replication that may change while the module runs. Thread-safe. */
 public final class Tuning {
     private volatile boolean acknowledgeOnReceipt;
+    private volatile CommitWindow commit;
     private volatile CopySettings copy;
 
     /**
@@ -10,9 +13,11 @@ public final class Tuning {
      *
      * @param acknowledgeOnReceipt {@code async="second"}: what a primary waits for; a secondary
      *     does as its primary asks
+     * @param commit how far the application may run ahead of the secondary
      * @param copy how the next reintegration copies
      */
-    public Tuning(boolean acknowledgeOnReceipt, CopySettings copy) {
+    public Tuning(boolean acknowledgeOnReceipt, CommitWindow commit, CopySettings copy) {
+        this.commit = commit;
         this.acknowledgeOnReceipt = acknowledgeOnReceipt;
         this.copy = copy;
     }
@@ -20,12 +25,17 @@ public final class Tuning {
     /** Takes the values of another configuration. */
     public void reconfigure(Tuning other) {
         copy = other.copy;
+        commit = other.commit;
         acknowledgeOnReceipt = other.acknowledgeOnReceipt;
     }
 
     /** Whether a change waits only until the secondary has received it. */
     boolean acknowledgeOnReceipt() {
         return acknowledgeOnReceipt;
+    }
+
+    CommitWindow commit() {
+        return commit;
     }
 
     /** How the next reintegration copies. */

@@ -49,6 +49,11 @@ public final class Link {
      */
     private static final int DIRECT_MAX = 64 << 10;
 
+    /** {@link #flushLater} collects so many bytes, for at most so long. */
+    private static final int BATCH_BYTES = 256 << 10;
+
+    private static final long BATCH_NANOS = 2_000_000;
+
     private static final int DIRECT_TURNS = 2;
     private static final int PIECE = 128 << 10;
 
@@ -77,6 +82,7 @@ public final class Link {
     private final Thread reads;
     private final Thread writes;
     private volatile boolean wanted;
+    private volatile boolean batching;
     private volatile boolean finishing;
     private volatile String why = "closed";
     private volatile long writingSince;
@@ -269,6 +275,20 @@ public final class Link {
     }
 
     /**
+     * Lets the thread of the link send what is queued, together with what follows in the next
+     * moments. For operations that nobody waits for: one batch wakes the threads of both nodes
+     * once.
+     */
+    public void flushLater() {
+        if (outbox.queued() >= BATCH_BYTES) {
+            wake();
+        } else if (!batching) {
+            batching = true;
+            LockSupport.unpark(writes);
+        }
+    }
+
+    /**
      * Sends what is queued. If another thread is sending already, that does it. May wait for the
      * other node, so the caller must not hold a lock that others need.
      */
@@ -294,10 +314,19 @@ public final class Link {
             if (finishing && outbox.queued() == 0) {
                 finished();
             }
-            while (!wanted && !closed.get()) {
-                LockSupport.park(this);
-            }
+            awaitWork();
         }
+    }
+
+    private void awaitWork() {
+        while (!wanted && !batching && !closed.get()) {
+            LockSupport.park(this);
+        }
+        long deadline = System.nanoTime() + BATCH_NANOS;
+        for (long left = BATCH_NANOS; left > 0 && !wanted; left = deadline - System.nanoTime()) {
+            LockSupport.parkNanos(this, left);
+        }
+        batching = false;
     }
 
     /**

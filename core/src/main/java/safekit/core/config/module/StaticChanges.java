@@ -24,6 +24,7 @@ public final class StaticChanges {
                     "safe/service@automatic_reboot",
                     "safe/service/heart",
                     "safe/service/rfs@async",
+                    "safe/service/rfs@commit",
                     "safe/service/rfs@nbrei",
                     "safe/service/rfs@reitimeout",
                     "safe/service/rfs@reidetail",

@@ -87,6 +87,7 @@ final class RandomDocument {
     private void rfs() {
         open("rfs");
         maybe("async", List.of("second", "none"));
+        maybe("commit", List.of("write", "sync"));
         maybe("acl", SWITCH);
         maybe("packetsize", List.of("8192", "1000000"));
         maybe("locktimeout", SECONDS);

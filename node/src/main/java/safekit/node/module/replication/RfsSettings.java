@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import safekit.core.config.module.replication.Rfs;
+import safekit.core.replication.CommitWindow;
 import safekit.linux.fuse.FuseOptions;
 import safekit.node.heartbeat.Route;
 import safekit.node.setup.ModuleSetup;
@@ -45,6 +46,7 @@ final class RfsSettings {
     static Tuning tuning(Rfs rfs) {
         return new Tuning(
                 rfs.async() == Rfs.Acknowledgement.SECOND,
+                rfs.commit() == Rfs.Commit.SYNC ? CommitWindow.SYNC : CommitWindow.WRITE,
                 new CopySettings(
                         1024L * rfs.reintegration().bandwidthKilobytes(),
                         rfs.reintegration().timeout().toNanos(),

@@ -10,12 +10,13 @@ import safekit.core.config.xml.Source;
 /**
  * {@code <rfs>}: the replicated directories and how they are replicated. If {@code flow} is null,
  * replication uses the network of the heartbeat {@code flow} or of the first one. SafeKit 8 does
- * not have {@code writeback}.
+ * not have {@code commit} and {@code writeback}.
  */
 public record Rfs(
         @Nullable LanReference flow,
         List<ReplicatedDirectory> directories,
         Acknowledgement async,
+        Commit commit,
         boolean acl,
         boolean scripts,
         boolean writeback,
@@ -39,6 +40,23 @@ public record Rfs(
         private final String word;
 
         Acknowledgement(String word) {
+            this.word = word;
+        }
+
+        @Override
+        public String word() {
+            return word;
+        }
+    }
+
+    /** Which calls of the application wait for the secondary: every change, or only a sync. */
+    public enum Commit implements Word {
+        WRITE("write"),
+        SYNC("sync");
+
+        private final String word;
+
+        Commit(String word) {
             this.word = word;
         }
 

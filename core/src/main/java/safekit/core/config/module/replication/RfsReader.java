@@ -50,6 +50,7 @@ public final class RfsReader {
                         flow == null ? null : new NetworkReader(findings).flow(flow),
                         directories,
                         reader.choice("async", Rfs.Acknowledgement.SECOND),
+                        reader.choice("commit", Rfs.Commit.WRITE),
                         reader.onOff("acl", false),
                         reader.onOff("scripts", false),
                         reader.onOff("writeback", false),

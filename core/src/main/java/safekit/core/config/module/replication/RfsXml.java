@@ -15,12 +15,15 @@ public final class RfsXml {
 
     public static XmlElement rfs(Rfs rfs) {
         boolean defaultSuffix = rfs.mountOverSuffix().equals(RfsReader.DEFAULT_SUFFIX);
+        // Earlier releases read this text too, and refuse an attribute that they do not know.
+        boolean defaultCommit = rfs.commit() == Rfs.Commit.WRITE;
         XmlBuilder builder =
                 new XmlBuilder("rfs", rfs.source())
                         .setUnlessEmpty(
                                 "mountoversuffix", defaultSuffix ? "" : rfs.mountOverSuffix())
                         .setOnOff("acl", rfs.acl())
                         .set("async", rfs.async().word())
+                        .setUnlessEmpty("commit", defaultCommit ? "" : rfs.commit().word())
                         .setOnOff("writeback", rfs.writeback())
                         .setOnOff("scripts", rfs.scripts())
                         .set("nbremconn", rfs.connections())
