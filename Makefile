@@ -43,7 +43,7 @@ help:
 	@echo "make bench    figures and their baselines: AREA=console, failover, farm, footprint, replication, resync, sim, web; QUICK=1; for replication BEFORE=commit"
 	@echo "make soak     what CI runs small at its full size, hours: SEEDS=200000 DAYS=500 ROUNDS=100 OPERATIONS=1000000"
 	@echo "make days     days of a random administrator, a part of soak: DAYS=500 from SEED=1 on PAIRS=10, or ONLY=7,9"
-	@echo "make sim      simulation: SEEDS=100000, or SEED=7 to replay one with its trace, STEPS=3,8 of it"
+	@echo "make sim      simulation: SEEDS=100000, or SEED=7 to replay one with its trace, STEPS=3,8 of it; COMMIT=write or sync"
 
 test: UNIT_OPTIONS = $(UNIT_QUICK)
 test: LAB_OPTIONS = $(LAB_QUICK)
@@ -151,7 +151,8 @@ bench:
 	$(BENCH) "$(AREA)" $(if $(QUICK),--quick) $(if $(ONLY),--only=$(ONLY))
 
 soak: prepare-test $(BUILT)
-	$(MAKE) sim SEEDS=$(or $(SEEDS),200000)
+	$(MAKE) sim SEEDS=$(or $(SEEDS),200000) COMMIT=write
+	$(MAKE) sim SEEDS=$(or $(SEEDS),200000) COMMIT=sync
 	mvn -B -pl sim -am test -Dtest=FarmSeedsTest -Dsurefire.failIfNoSpecifiedTests=false \
 	    -Dsim.farm.seeds=10000 -Dsim.farm.nodes=64 -Dtest.timeout='3 h'
 	mvn -B -pl core test -Dtest='RuleFuzzTest,ModulePropertyTest,XmlReaderAgainstWoodstoxTest' \
@@ -182,7 +183,7 @@ classes:
 	$(MVN) compile -pl sim -am
 
 sim: classes
-	$(SIM) $(if $(SEED),--seed $(SEED) $(STEPS:%=--steps %),--seeds $(or $(SEEDS),10000))
+	$(SIM) $(if $(SEED),--seed $(SEED) $(STEPS:%=--steps %),--seeds $(or $(SEEDS),10000)) $(COMMIT:%=--commit %)
 
 clean:
 	$(MVN) clean

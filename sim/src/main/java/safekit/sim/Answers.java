@@ -1,9 +1,12 @@
 package safekit.sim;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import safekit.core.replication.Outstanding;
+import safekit.sim.disk.DataRule;
+import safekit.sim.network.Frame;
 
 /**
  * Decides which writes the simulated primary acknowledges, with the product's {@link Outstanding},
@@ -13,13 +16,20 @@ final class Answers {
     private static final int ROOM = 1024;
 
     private final World world;
-    private final Map<Long, List<Integer>> numbers = new HashMap<>();
+    private final int node;
+    private final Map<Long, Unconfirmed.Change> unanswered = new HashMap<>();
+    private final List<WaitingSync> syncs = new ArrayList<>();
+    private Unconfirmed unconfirmed;
     private Outstanding outstanding = new Outstanding(ROOM);
     private boolean open;
     private boolean draining;
 
-    Answers(World world) {
+    private record WaitingSync(long barrier, Runnable returns) {}
+
+    Answers(World world, int node) {
         this.world = world;
+        this.node = node;
+        unconfirmed = new Unconfirmed(world, node);
         outstanding.rule(Outstanding.Rule.NOTHING);
     }
 
@@ -29,6 +39,25 @@ final class Answers {
 
     boolean empty() {
         return outstanding.empty();
+    }
+
+    /** Whether a drain may end. */
+    boolean drained() {
+        return world.obeys(DataRule.DRAIN_AWAITS_SECONDARY) ? empty() : unanswered.isEmpty();
+    }
+
+    /** The drain has ended. Unless the node was deposed, that covers every answered change. */
+    void drainReturns() {
+        if (!nothing()) {
+            unconfirmed.acknowledgeAll();
+        }
+    }
+
+    /** Lets an fsync that begins now return when its barrier has passed, unless it fails before. */
+    void afterBarrier(Runnable returns) {
+        boolean waits = world.obeys(DataRule.FSYNC_AWAITS_SECONDARY);
+        syncs.add(new WaitingSync(waits ? outstanding.barrier() : Outstanding.NONE, returns));
+        answer();
     }
 
     boolean paired() {
@@ -58,9 +87,13 @@ final class Answers {
     /** A change that has begun. It ends when the rule becomes NOTHING. */
     record Ticket(Outstanding in, long sequence) {}
 
-    Ticket begin(List<Integer> writes) {
-        long sequence = outstanding.begin(world.agenda.now());
-        numbers.put(sequence, writes);
+    Ticket begin(List<Frame.Part> parts) {
+        long now = world.agenda.now();
+        long bytes = Unconfirmed.bytes(parts.getFirst().place(), parts.size());
+        long sequence = outstanding.begin(now, bytes, world.window);
+        List<Integer> writes = parts.stream().map(Frame.Part::number).toList();
+        unanswered.put(
+                sequence, new Unconfirmed.Change(sequence, writes, bytes, now, world.window));
         return new Ticket(outstanding, sequence);
     }
 
@@ -78,6 +111,7 @@ final class Answers {
 
     void confirmed(long upTo) {
         outstanding.remoteDone(upTo);
+        unconfirmed.confirmed(upTo);
         answer();
     }
 
@@ -85,9 +119,13 @@ final class Answers {
         if (nothing() && rule != Outstanding.Rule.NOTHING) {
             outstanding = new Outstanding(ROOM);
             open = false;
-            numbers.clear();
+            unanswered.clear();
+            unconfirmed = new Unconfirmed(world, node);
         }
         outstanding.rule(rule);
+        if (alone()) {
+            unconfirmed.acknowledgeAll();
+        }
         answer();
     }
 
@@ -117,9 +155,18 @@ final class Answers {
     private void answer() {
         for (long s = outstanding.take(); s != Outstanding.NONE; s = outstanding.take()) {
             boolean failed = outstanding.finish(s);
-            List<Integer> writes = numbers.remove(s);
-            if (!failed && writes != null) {
-                writes.forEach(world.oracle::acknowledge);
+            Unconfirmed.Change change = unanswered.remove(s);
+            if (!failed && change != null) {
+                unconfirmed.answered(change, alone());
+            }
+        }
+        for (var each = syncs.iterator(); each.hasNext(); ) {
+            WaitingSync sync = each.next();
+            if (outstanding.passed(sync.barrier())) {
+                each.remove();
+                sync.returns().run();
+            } else if (nothing()) {
+                each.remove();
             }
         }
     }

@@ -53,7 +53,7 @@ final class DataPlane {
         this.copying = new Copying(host, world, this, changes);
         this.checkpoints = new Checkpointing(host, world, this, changes, this::syncFails);
         this.syncs = new Syncs(host, world);
-        this.answers = new Answers(world);
+        this.answers = new Answers(world, host.index);
         this.follower = new Follower(host, world, disk, 0, false);
     }
 
@@ -62,7 +62,7 @@ final class DataPlane {
         var numbers = follower.queued();
         logbook.lost(power, host.draw());
         changes.lost();
-        answers = new Answers(world);
+        answers = new Answers(world, host.index);
         forwards = false;
         follower = new Follower(host, world, disk, 0, false);
         session = 0;
@@ -146,7 +146,7 @@ final class DataPlane {
         if (answers.nothing()) {
             return null;
         }
-        var ticket = answers.begin(parts.stream().map(Frame.Part::number).toList());
+        var ticket = answers.begin(parts);
         if (forwards) {
             host.stream().send(new Frame.Operation(session, ticket.sequence(), parts));
         }
@@ -161,20 +161,17 @@ final class DataPlane {
     }
 
     void fsync() {
-        boolean ready =
-                host.runs()
-                        && host.application().mounted()
-                        && answers.empty()
-                        && changes.none()
-                        && !host.hanging.hangs()
-                        && !host.machineFrozen();
-        if (!ready || answers.nothing()) {
+        boolean ready = host.runs() && host.application().mounted() && !host.hanging.hangs();
+        boolean idle = answers.empty() && changes.none() && !host.machineFrozen();
+        if (!ready || answers.nothing() || (world.commit == Commit.WRITE && !idle)) {
             return;
         }
-        if (!answers.paired()) {
-            syncs.here();
-        } else if (!world.acknowledgeOnReceipt && forwards) {
+        if (!answers.paired() && !host.machineFrozen()) {
+            syncs.here(answers);
+        } else if (answers.paired() && !world.acknowledgeOnReceipt && forwards) {
             syncs.onBoth(session);
+        } else if (world.commit == Commit.SYNC) {
+            syncs.received(answers);
         }
     }
 
@@ -296,7 +293,7 @@ final class DataPlane {
         session = ofSession;
         receiving = true;
         forwards = false;
-        answers = new Answers(world);
+        answers = new Answers(world, host.index);
         follower = new Follower(host, world, disk, session, false);
     }
 
@@ -341,7 +338,7 @@ final class DataPlane {
     }
 
     private void drainedWhenQuiet() {
-        if (drainToken != 0 && answers.empty() && changes.none()) {
+        if (drainToken != 0 && answers.drained() && changes.none()) {
             long token = drainToken;
             drainToken = 0;
             host.diskWork(
@@ -354,6 +351,7 @@ final class DataPlane {
                         if (answers.alone()) {
                             logbook.saveFine();
                         }
+                        answers.drainReturns();
                         host.raise(now -> new Event.Drained(now, token));
                     });
         }

@@ -2,6 +2,7 @@ package safekit.sim;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -11,8 +12,8 @@ import safekit.core.mirror.SafetyRule;
 /**
  * The command of {@code make sim}. Options: {@code --seeds N}, {@code --from S}, {@code --seed S}
  * (one seed with its trace), {@code --steps 3,8} (only these of it), {@code --without RULE}, {@code
- * --without-data} (a module that replicates nothing), {@code --first} (stop at the first
- * violation), {@code --hash}.
+ * --without-data} (a module that replicates nothing), {@code --commit write|sync} (otherwise each
+ * seed draws its mode), {@code --first} (stop at the first violation), {@code --hash}.
  */
 public final class Main {
     private Main() {}
@@ -26,6 +27,7 @@ public final class Main {
         boolean hash = false;
         boolean data = true;
         String steps = "";
+        Commit commit = Commit.DRAWN;
         List<SafetyRule> removed = new ArrayList<>();
         for (int i = 0; i < arguments.length; i++) {
             switch (arguments[i]) {
@@ -38,6 +40,7 @@ public final class Main {
                 case "--steps" -> steps = arguments[++i];
                 case "--without" -> removed.add(SafetyRule.valueOf(arguments[++i]));
                 case "--without-data" -> data = false;
+                case "--commit" -> commit = commit(arguments[++i]);
                 case "--first" -> first = true;
                 case "--hash" -> hash = true;
                 default -> {
@@ -46,8 +49,16 @@ public final class Main {
                 }
             }
         }
-        var options = new SimulationOptions(one, removed, List.of(), data);
+        var options = new SimulationOptions(one, removed, List.of(), data, commit);
         System.exit(one ? replay(from, steps, options, hash) : many(from, seeds, options, first));
+    }
+
+    private static Commit commit(String mode) {
+        if (!List.of("write", "sync").contains(mode)) {
+            System.err.println("sim: --commit must be write or sync, not " + mode);
+            System.exit(2);
+        }
+        return Commit.valueOf(mode.toUpperCase(Locale.ROOT));
     }
 
     private static int replay(long seed, String steps, SimulationOptions options, boolean hash) {
@@ -68,11 +79,15 @@ public final class Main {
         long begun = System.nanoTime();
         long done = 0;
         long acknowledged = 0;
+        long early = 0;
+        long lostEarly = 0;
         long diverged = 0;
         for (long seed = from; seed < from + seeds; seed++) {
             var result = Simulation.run(seed, options);
             done++;
             acknowledged += result.acknowledged();
+            early += result.early();
+            lostEarly += result.lostEarly();
             diverged += result.diverged() ? 1 : 0;
             if (!result.violation().isEmpty()) {
                 kinds.merge(result.kind(), 1, Integer::sum);
@@ -87,11 +102,18 @@ public final class Main {
                 "%d seeds, %d acknowledged writes, %d ended diverged (allowed), %.1f s,"
                         + " %.0f seeds per second and core%n",
                 done, acknowledged, diverged, seconds, done / coreSeconds());
+        System.out.printf(
+                "%d changes answered early, %d of their writes lost in failovers (allowed)%n",
+                early, lostEarly);
         examples.forEach(
                 (kind, seed) ->
                         System.out.printf(
-                                "%d x %s (replay: make sim SEED=%d STEPS=%s)%n",
-                                kinds.get(kind), kind, seed, fewestSteps(seed, options)));
+                                "%d x %s (replay: make sim SEED=%d COMMIT=%s STEPS=%s)%n",
+                                kinds.get(kind),
+                                kind,
+                                seed,
+                                options.commit().of(seed).name().toLowerCase(Locale.ROOT),
+                                fewestSteps(seed, options)));
         return kinds.isEmpty() ? 0 : 1;
     }
 

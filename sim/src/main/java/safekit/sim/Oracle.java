@@ -1,6 +1,7 @@
 package safekit.sim;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,9 @@ final class Oracle {
 
         long acknowledgedAt;
         boolean acknowledged;
+
+        /** Whether it was answered early. It is acknowledged later: see {@link Unconfirmed}. */
+        boolean early;
 
         /**
          * Whether a host acknowledged the write alone, and the two were no pair since. Without an
@@ -108,6 +112,11 @@ final class Oracle {
 
     int acknowledged;
     int served;
+    int answeredEarly;
+    int lostEarly;
+
+    /** For each node its early answers, until one of the nodes begins to serve. */
+    final @Nullable Unconfirmed[] unconfirmed = new Unconfirmed[2];
 
     Oracle(World world) {
         this.world = world;
@@ -185,6 +194,11 @@ final class Oracle {
         if (force || !older[host.index]) { // Alone it cannot know how old it is.
             missing(host.disk.memory, "D1 node " + host.index + " serves without", force);
         }
+        Unconfirmed ofPeer = unconfirmed[peer.index];
+        if (ofPeer != null && !force && !older[host.index]) {
+            ofPeer.survivedOn(host);
+        }
+        Arrays.fill(unconfirmed, null);
     }
 
     private static boolean mayDiscard(Host host, Host peer) {

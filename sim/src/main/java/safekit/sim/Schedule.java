@@ -3,6 +3,7 @@ package safekit.sim;
 import safekit.core.mirror.Command;
 import safekit.core.mirror.Order;
 import safekit.core.mirror.Phase;
+import safekit.core.replication.CommitWindow;
 import safekit.sim.chance.Draw;
 import safekit.sim.network.Network;
 
@@ -83,6 +84,23 @@ final class Schedule {
                 int count = 1 + draw.below(2);
                 while (count-- > 0) {
                     host.data.change(draw);
+                }
+            }
+        }
+    }
+
+    /**
+     * With {@code commit="sync"}, changes and fsyncs come right before the next event, so that a
+     * fault or a command finds them unconfirmed.
+     */
+    void transactions(Draw workload) {
+        world.window = workload.oneIn(10) ? CommitWindow.WRITE : World.SMALL_WINDOW;
+        for (Host host : world.hosts) {
+            for (int left = host.serving() ? workload.below(7) : 0; left > 0; left--) {
+                if (workload.oneIn(4)) {
+                    host.data.fsync();
+                } else {
+                    host.data.change(workload);
                 }
             }
         }

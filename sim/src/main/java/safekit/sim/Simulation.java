@@ -37,13 +37,14 @@ public final class Simulation {
     private final boolean operated;
     private final Draw storage;
     private final boolean disksHang;
+    private final Draw workload = new Draw(1);
 
     /** The sources from which a step draws what it does. */
     private final List<Draw> choices = new ArrayList<>();
 
     private Simulation(long seed, SimulationOptions options) {
         draw = new Draw(seed);
-        world = new World(draw, options);
+        world = new World(draw, options.with(options.commit().of(seed)));
         schedule = new Schedule(world, choice());
         whim = choice();
         administrator = new Administrator(world, whim);
@@ -61,6 +62,7 @@ public final class Simulation {
         // Not forked, so that the other seeds draw the same numbers with and without hanging disks.
         storage = new Draw(seed);
         choices.add(storage);
+        choices.add(workload);
         disksHang = world.administered && seed % 5 < 2;
     }
 
@@ -96,6 +98,8 @@ public final class Simulation {
      * @param trace everything that happened, if it was asked for. The same seed gives the same
      *     trace in every JVM
      * @param acknowledged how many writes were acknowledged
+     * @param early how many changes were answered before the secondary had confirmed them
+     * @param lostEarly how many of their writes were lost in a failover, which is allowed
      * @param served how often a node began to serve
      * @param diverged whether two nodes wait for an administrator at the end, which is allowed
      */
@@ -104,6 +108,8 @@ public final class Simulation {
             String violation,
             String trace,
             int acknowledged,
+            int early,
+            int lostEarly,
             int served,
             boolean diverged) {
         /** The violation without its numbers, so that two of one kind are equal. */
@@ -134,6 +140,8 @@ public final class Simulation {
                 violation == null ? "" : violation,
                 world.traced(),
                 world.oracle.acknowledged,
+                world.oracle.answeredEarly,
+                world.oracle.lostEarly,
                 world.oracle.served,
                 diverged);
     }
@@ -146,6 +154,9 @@ public final class Simulation {
             world.trace(() -> "--- step " + step);
             var seeds = new Draw(origin + step);
             choices.forEach(choice -> choice.restart(seeds.any()));
+            if (world.commit == Commit.SYNC) {
+                schedule.transactions(workload);
+            }
             schedule.event();
             if (world.administered && whim.oneIn(8)) {
                 administrator.acts();

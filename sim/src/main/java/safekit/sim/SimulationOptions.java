@@ -11,15 +11,31 @@ import safekit.sim.disk.DataRule;
  * @param removed safety rules that the modules do not obey, to see whether the simulator notices
  * @param removedFromData rules that the simulated replication does not obey
  * @param replicated whether the module has {@code <rfs>}; without it nothing is written
+ * @param commit the {@code <rfs commit>} of the module
  */
 public record SimulationOptions(
         boolean trace,
         List<SafetyRule> removed,
         List<DataRule> removedFromData,
-        boolean replicated) {
+        boolean replicated,
+        Commit commit) {
     /** The product as it is. */
     public static final SimulationOptions PRODUCT =
-            new SimulationOptions(false, List.of(), List.of(), true);
+            new SimulationOptions(false, List.of(), List.of(), true, Commit.DRAWN);
+
+    /** Options with {@code commit="write"}. */
+    public SimulationOptions(
+            boolean trace,
+            List<SafetyRule> removed,
+            List<DataRule> removedFromData,
+            boolean replicated) {
+        this(trace, removed, removedFromData, replicated, Commit.WRITE);
+    }
+
+    /** The same options with another mode. */
+    public SimulationOptions with(Commit other) {
+        return new SimulationOptions(trace, removed, removedFromData, replicated, other);
+    }
 
     /** The product without these rules. */
     public static SimulationOptions without(boolean trace, List<SafetyRule> removed) {

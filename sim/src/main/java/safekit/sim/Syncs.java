@@ -1,19 +1,24 @@
 package safekit.sim;
 
+import java.util.ArrayList;
+import java.util.List;
 import safekit.sim.network.Frame;
 
 /**
- * Makes the application call fsync, and tells the {@link Oracle} which writes are safe afterwards.
+ * Makes the application call fsync, and tells the {@link Oracle} which writes are acknowledged and
+ * safe afterwards.
  */
 final class Syncs {
     private final World world;
     private final Host host;
 
     /**
-     * The number of the first write after the fsync that waits for the secondary; -1 when none
-     * waits.
+     * The number of the first write after the fsync that waits for the secondary's disk; -1 when
+     * none waits.
      */
     private int waiting = -1;
+
+    private List<Integer> waitingFor = List.of();
 
     Syncs(Host host, World world) {
         this.host = host;
@@ -24,16 +29,22 @@ final class Syncs {
         waiting = -1;
     }
 
-    /** An fsync for which the secondary's disk does not count. */
-    void here() {
-        host.disk.sync();
-        safe(world.oracle.writes.size(), host.index);
+    /** An fsync on a node without a secondary. */
+    void here(Answers answers) {
+        List<Integer> covered = syncDisk();
+        answers.afterBarrier(() -> safe(covered, host.index));
+    }
+
+    /** An fsync that promises nothing about the disks: the secondary has only received the data. */
+    void received(Answers answers) {
+        List<Integer> covered = syncDisk();
+        answers.afterBarrier(() -> acknowledge(covered));
     }
 
     /** An fsync for which both disks count. */
     void onBoth(long session) {
         if (waiting < 0) {
-            host.disk.sync();
+            waitingFor = syncDisk();
             waiting = world.oracle.writes.size();
             host.stream().send(new Frame.Sync(session, waiting));
         }
@@ -42,17 +53,33 @@ final class Syncs {
     void done(int upTo) {
         if (upTo == waiting) {
             waiting = -1;
-            safe(upTo, -1);
+            safe(waitingFor, -1);
         }
     }
 
-    private void safe(int upTo, int only) {
-        for (int number = 1; number < upTo; number++) {
+    /** Returns the writes that were answered before this fsync and that this host has. */
+    private List<Integer> syncDisk() {
+        host.disk.sync();
+        var covered = new ArrayList<Integer>();
+        for (int number = 1; number < world.oracle.writes.size(); number++) {
             Oracle.Write write = world.oracle.writes.get(number);
-            int durable = host.disk.durable[write.block];
-            if (write.acknowledged && world.oracle.holds(durable, number)) {
-                write.synced(only, world.agenda.now());
+            boolean answered = write.acknowledged || (write.early && write.node == host.index);
+            if (answered && world.oracle.holds(host.disk.durable[write.block], number)) {
+                covered.add(number);
             }
         }
+        return covered;
+    }
+
+    private void acknowledge(List<Integer> covered) {
+        if (world.commit == Commit.SYNC) {
+            world.trace(() -> "N" + host.index + " fsync returns for " + covered);
+        }
+        covered.forEach(world.oracle::acknowledge);
+    }
+
+    private void safe(List<Integer> covered, int only) {
+        acknowledge(covered);
+        covered.forEach(number -> world.oracle.writes.get(number).synced(only, world.agenda.now()));
     }
 }

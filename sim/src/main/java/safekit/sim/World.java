@@ -7,6 +7,7 @@ import safekit.core.generation.Tuple;
 import safekit.core.mirror.Phase;
 import safekit.core.mirror.SafetyRule;
 import safekit.core.mirror.Settings;
+import safekit.core.replication.CommitWindow;
 import safekit.sim.chance.Agenda;
 import safekit.sim.chance.Draw;
 import safekit.sim.disk.DataRule;
@@ -18,6 +19,9 @@ import safekit.sim.network.Network;
  */
 final class World {
     private static final long MILLI = 1_000_000L;
+
+    /** The window of {@code commit="sync"}: so small that both of its limits are reached. */
+    static final CommitWindow SMALL_WINDOW = new CommitWindow(2 * Unconfirmed.BLOCK, 250 * MILLI);
 
     final long pulseNanos = 200 * MILLI;
     final long timeoutNanos = 1_200 * MILLI;
@@ -40,6 +44,12 @@ final class World {
 
     final boolean acknowledgeOnReceipt;
     final boolean encrypted;
+
+    /** WRITE or SYNC. */
+    final Commit commit;
+
+    /** The window of the next change. With SYNC, an administrator closes it now and then. */
+    CommitWindow window;
 
     /**
      * Whether messages are turned into the product's bytes. This is slow, so it happens in few
@@ -74,6 +84,8 @@ final class World {
 
     World(Draw draw, SimulationOptions options) {
         tracing = options.trace();
+        commit = options.commit();
+        window = commit == Commit.SYNC ? SMALL_WINDOW : CommitWindow.WRITE;
         removedFromData = options.removedFromData();
         trace = new StringBuilder();
         network = new Network(agenda, draw.fork());

@@ -16,6 +16,8 @@
  * <p>What went wrong begins with the name of the broken rule:
  *
  * <ul>
+ *   <li>C1: with {@code commit="sync"}, what is answered and not confirmed stays within the window.
+ *       C2: the node that takes over holds a prefix of it.
  *   <li>D1 to D7: docs/generations.md, section 8.
  *   <li>M6: scripts, mount and addresses are used in their order, and nothing is left after the
  *       end.

@@ -26,7 +26,8 @@ class DeterminismTest {
     }
 
     private static String hashHere(long seed) {
-        var result = Simulation.run(seed, SimulationOptions.without(true, List.of()));
+        var result =
+                Simulation.run(seed, SimulationOptions.without(true, List.of()).with(Commit.DRAWN));
         return "seed " + seed + " trace hash " + result.trace().hashCode();
     }
 

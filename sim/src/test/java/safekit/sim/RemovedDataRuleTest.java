@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import safekit.sim.disk.DataRule;
 
-/** The simulator notices when a rule is not obeyed that keeps the extent logs true. */
+/** The simulator notices when a rule is not obeyed that keeps the replicated data safe. */
 @Tag("slow")
 class RemovedDataRuleTest {
     private static final int SEEDS = 5_000;
@@ -16,7 +16,12 @@ class RemovedDataRuleTest {
     @ParameterizedTest
     @EnumSource
     void is_found_within_5000_seeds(DataRule rule) {
-        var options = new SimulationOptions(false, List.of(), List.of(rule), true);
+        Commit commit =
+                switch (rule) {
+                    case FSYNC_AWAITS_SECONDARY, DRAIN_AWAITS_SECONDARY -> Commit.SYNC;
+                    default -> Commit.WRITE;
+                };
+        var options = new SimulationOptions(false, List.of(), List.of(rule), true, commit);
         for (long seed = 1; seed <= SEEDS; seed++) {
             var result = Simulation.run(seed, options);
             if (!result.violation().isEmpty()) {

@@ -15,11 +15,13 @@ class SeedsTest {
         List<String> violations = new ArrayList<>();
         int acknowledged = 0;
         int served = 0;
+        int lostEarly = 0;
         long begun = System.nanoTime();
         for (long seed = 1; seed <= SEEDS; seed++) {
             var result = Simulation.run(seed, SimulationOptions.PRODUCT);
             acknowledged += result.acknowledged();
             served += result.served();
+            lostEarly += result.lostEarly();
             if (!result.violation().isEmpty()) {
                 violations.add(result.violation() + " (make sim SEED=" + seed + ")");
             }
@@ -31,12 +33,14 @@ class SeedsTest {
         assertThat(violations).isEmpty();
         assertThat(acknowledged).as("the schedules write").isGreaterThan(2 * SEEDS);
         assertThat(served).as("the schedules fail over").isGreaterThan(2 * SEEDS);
+        assertThat(lostEarly).as("failovers find unconfirmed changes").isPositive();
     }
 
     /** The secondary takes over unheard, loses power, and is back within the primary's timeout. */
     @Test
     void clients_return_from_a_secondary_that_served_for_a_moment() {
-        assertThat(Simulation.run(9281, SimulationOptions.PRODUCT).violation()).isEmpty();
+        var options = SimulationOptions.PRODUCT.with(Commit.WRITE);
+        assertThat(Simulation.run(9281, options).violation()).isEmpty();
     }
 
     @Test

@@ -1,9 +1,9 @@
 package safekit.sim.disk;
 
 /**
- * The rules that keep the logs of changes true (docs/decisions/013 and 018). The simulated
- * replication obeys all of them. A test removes one at a time to prove that the simulator notices
- * the loss.
+ * The rules that keep the logs of changes true (docs/decisions/013 and 018), and those of {@code
+ * commit="sync"}. The simulated replication obeys all of them. A test removes one at a time to
+ * prove that the simulator notices the loss.
  */
 public enum DataRule {
     /** Before a change begins, a log on the disk names what it touches. */
@@ -33,5 +33,9 @@ public enum DataRule {
      * A block that only the receiver has changed is copied, although it did not change on the
      * sender.
      */
-    FINE_MAP_IS_OURS_ONLY
+    FINE_MAP_IS_OURS_ONLY,
+    /** An fsync waits until the secondary has confirmed the changes that were answered early. */
+    FSYNC_AWAITS_SECONDARY,
+    /** So does the drain of a planned stop or swap. */
+    DRAIN_AWAITS_SECONDARY
 }
