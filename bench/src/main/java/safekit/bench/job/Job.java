@@ -10,6 +10,15 @@ interface Job {
         void add(String figure, double value);
     }
 
+    /** A turn could not measure what it is meant to; the message says why. */
+    final class TurnSkipped extends IOException {
+        private static final long serialVersionUID = 1;
+
+        TurnSkipped(String cause) {
+            super(cause);
+        }
+    }
+
     /** Makes what the turns need. The directory exists and is empty. */
     void prepare(Path directory) throws IOException, InterruptedException;
 

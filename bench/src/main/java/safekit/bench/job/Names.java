@@ -11,15 +11,17 @@ import java.util.List;
 
 /**
  * Makes, renames and removes files of 4 KiB. Measures each in files per second, and making with
- * removing together.
+ * removing together. Each phase lasts until the secondary has applied it.
  */
 final class Names implements Job {
     private static final double NANOS = 1e9;
 
     private final Scale scale;
+    private final Replicas replicas;
     private final ByteBuffer block = Blocks.random(Blocks.SMALL);
 
-    Names(Scale scale) {
+    Names(Scale scale, Replicas replicas) {
+        this.replicas = replicas;
         this.scale = scale;
     }
 
@@ -39,14 +41,17 @@ final class Names implements Job {
             }
             files.add(file);
         }
+        replicas.await(directory);
         long made = System.nanoTime();
         for (Path file : files) {
             Files.move(file, directory.resolve("other-" + file.getFileName()));
         }
+        replicas.await(directory);
         long renamed = System.nanoTime();
         for (Path file : files) {
             Files.delete(directory.resolve("other-" + file.getFileName()));
         }
+        replicas.await(directory);
         long end = System.nanoTime();
         double count = files.size() * NANOS;
         samples.add("create4k", count / (made - begin));

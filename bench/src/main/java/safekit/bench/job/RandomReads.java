@@ -28,30 +28,31 @@ final class RandomReads implements Job {
     @Override
     public void prepare(Path directory) throws IOException {
         Blocks.fill(file(directory), bytes());
-        try (var channel = FileChannel.open(file(directory), StandardOpenOption.READ)) {
-            for (long at = 0; at < bytes(); at += Blocks.SMALL) {
-                Blocks.read(channel, block, at);
-            }
-        }
     }
 
     @Override
     public void turn(Path directory, Samples samples) throws IOException {
-        if (cold) {
-            Blocks.dropCaches();
+        if (!cold) {
+            samples.add(name, CachedReads.measure(file(directory), this::rate));
+            return;
         }
+        Blocks.dropCaches();
+        try (var channel = FileChannel.open(file(directory), StandardOpenOption.READ)) {
+            samples.add(name, rate(channel));
+        }
+    }
+
+    private double rate(FileChannel channel) throws IOException {
         long blocks = bytes() / Blocks.SMALL;
         long reads = 0;
-        try (var channel = FileChannel.open(file(directory), StandardOpenOption.READ)) {
-            long begin = System.nanoTime();
-            long passed = 0;
-            while (passed < scale.sliceNanos()) {
-                Blocks.read(channel, block, random.nextLong(blocks) * Blocks.SMALL);
-                reads++;
-                passed = System.nanoTime() - begin;
-            }
-            samples.add(name, reads / (passed / 1e9));
+        long begin = System.nanoTime();
+        long passed = 0;
+        while (passed < scale.sliceNanos()) {
+            Blocks.read(channel, block, random.nextLong(blocks) * Blocks.SMALL);
+            reads++;
+            passed = System.nanoTime() - begin;
         }
+        return reads / (passed / 1e9);
     }
 
     @Override

@@ -15,46 +15,58 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes 4 KiB at random places of files that exist, with one file for each thread. Measures writes
- * per second, and where each write is synced the microseconds of write and fsync together.
+ * Writes 4 KiB at random places of preallocated files. Measures writes per second until the
+ * secondary has applied the last one. Where each write is synced, it also measures the microseconds
+ * of write and fsync together; elsewhere the rate including a final fsync, as {@code _synced}.
  */
 final class RandomWrites implements Job {
-    /** When a write reaches the disk. */
-    enum Durability {
-        /** At once: an fsync follows each write. */
-        EACH,
-        /**
-         * Later: the write goes to the page cache, which is written to the disk after the turn.
-         * That time does not count.
-         */
-        LATER,
-        /** At once, with O_DIRECT and without fsync. */
-        DIRECT
+    /** Who writes, and how. Each thread has its own file descriptor. */
+    enum Load {
+        FSYNC(1, 1, false, true),
+        FSYNC_8_FILES(8, 8, false, true),
+        CACHED(1, 1, false, false),
+        DIRECT(1, 1, true, false),
+        DIRECT_8_WRITERS(8, 1, true, false),
+        DIRECT_8_WRITERS_FSYNC(8, 1, true, true);
+
+        final int threads;
+        final int files;
+        final boolean direct;
+        final boolean fsync;
+
+        Load(int threads, int files, boolean direct, boolean fsync) {
+            this.threads = threads;
+            this.files = files;
+            this.direct = direct;
+            this.fsync = fsync;
+        }
     }
 
     private final String name;
     private final Scale scale;
-    private final int threads;
-    private final Durability durability;
+    private final Replicas replicas;
+    private final Load load;
     private final Map<Path, List<FileChannel>> open = new HashMap<>();
 
-    RandomWrites(String name, Scale scale, int threads, Durability durability) {
+    RandomWrites(String name, Scale scale, Replicas replicas, Load load) {
         this.name = name;
         this.scale = scale;
-        this.threads = threads;
-        this.durability = durability;
+        this.replicas = replicas;
+        this.load = load;
     }
 
     @Override
     public void prepare(Path directory) throws IOException {
+        for (int i = 0; i < load.files; i++) {
+            Blocks.fill(file(directory, i), bytes());
+        }
+        var options = new ArrayList<OpenOption>(List.of(StandardOpenOption.WRITE));
+        if (load.direct) {
+            options.add(direct());
+        }
         var channels = new ArrayList<FileChannel>();
-        for (int i = 0; i < threads; i++) {
-            Path file = file(directory, i);
-            Blocks.fill(file, bytes());
-            var options = new ArrayList<OpenOption>(List.of(StandardOpenOption.WRITE));
-            if (durability == Durability.DIRECT) {
-                options.add(direct());
-            }
+        for (int i = 0; i < load.threads; i++) {
+            Path file = file(directory, i % load.files);
             channels.add(FileChannel.open(file, options.toArray(OpenOption[]::new)));
         }
         open.put(directory, channels);
@@ -80,12 +92,15 @@ final class RandomWrites implements Job {
                 throw writer.failure;
             }
         }
-        double seconds = (System.nanoTime() - begin) / 1e9;
-        samples.add(name, writes / seconds);
+        if (!load.fsync) {
+            replicas.await(directory);
+        }
+        samples.add(name, writes * 1e9 / (System.nanoTime() - begin));
+        if (!load.fsync) {
+            writers.getFirst().channel.force(true);
+            samples.add(name + "_synced", writes * 1e9 / (System.nanoTime() - begin));
+        }
         for (Writer writer : writers) {
-            if (durability == Durability.LATER) {
-                writer.channel.force(true);
-            }
             for (int i = 0; i < writer.kept; i++) {
                 samples.add(name + "_latency", writer.nanos[i] / 1e3);
             }
@@ -97,7 +112,7 @@ final class RandomWrites implements Job {
         for (FileChannel channel : channels(directory)) {
             channel.close();
         }
-        for (int i = 0; i < threads; i++) {
+        for (int i = 0; i < load.files; i++) {
             Files.delete(file(directory, i));
         }
     }
@@ -118,7 +133,7 @@ final class RandomWrites implements Job {
     }
 
     private long bytes() {
-        return (long) scale.megabytes() * Scale.MEBIBYTE / threads;
+        return (long) scale.megabytes() * Scale.MEBIBYTE / load.files;
     }
 
     private List<FileChannel> channels(Path directory) {
@@ -133,7 +148,7 @@ final class RandomWrites implements Job {
     private final class Writer {
         final FileChannel channel;
         final Thread thread = new Thread(this::write, name);
-        final long[] nanos = new long[durability == Durability.EACH ? 20_000 : 0];
+        final long[] nanos = new long[load.fsync ? 20_000 : 0];
         int kept;
         long count;
         @Nullable IOException failure;
@@ -150,7 +165,7 @@ final class RandomWrites implements Job {
             try {
                 for (long now = begin; now - begin < scale.sliceNanos(); count++) {
                     Blocks.write(channel, block, random.nextLong(blocks) * Blocks.SMALL);
-                    if (durability == Durability.EACH) {
+                    if (load.fsync) {
                         channel.force(true);
                     }
                     long end = System.nanoTime();

@@ -15,7 +15,7 @@ public record Scale(int turns, int sliceMillis, int megabytes, int files) {
     public static final Scale FULL = new Scale(9, 700, 256, 20_000);
 
     /** The amounts of {@code make bench QUICK=1}. */
-    public static final Scale QUICK = new Scale(3, 300, 64, 2_000);
+    public static final Scale QUICK = new Scale(5, 300, 64, 2_000);
 
     static final int MEBIBYTE = 1 << 20;
 

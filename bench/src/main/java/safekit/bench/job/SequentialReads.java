@@ -23,18 +23,18 @@ final class SequentialReads implements Job {
     @Override
     public void prepare(Path directory) throws IOException {
         Blocks.fill(file(directory), (long) scale.megabytes() * Scale.MEBIBYTE);
-        readAll(directory);
     }
 
     @Override
     public void turn(Path directory, Samples samples) throws IOException {
-        if (cold) {
-            Blocks.dropCaches();
+        if (!cold) {
+            samples.add(name, CachedReads.measure(file(directory), this::rate));
+            return;
         }
-        long begin = System.nanoTime();
-        readAll(directory);
-        double seconds = (System.nanoTime() - begin) / 1e9;
-        samples.add(name, scale.megabytes() / seconds);
+        Blocks.dropCaches();
+        try (var channel = FileChannel.open(file(directory), StandardOpenOption.READ)) {
+            samples.add(name, rate(channel));
+        }
     }
 
     @Override
@@ -42,12 +42,12 @@ final class SequentialReads implements Job {
         Files.delete(file(directory));
     }
 
-    private void readAll(Path directory) throws IOException {
-        try (var channel = FileChannel.open(file(directory), StandardOpenOption.READ)) {
-            for (int i = 0; i < scale.megabytes(); i++) {
-                Blocks.read(channel, block, (long) i * Scale.MEBIBYTE);
-            }
+    private double rate(FileChannel channel) throws IOException {
+        long begin = System.nanoTime();
+        for (int i = 0; i < scale.megabytes(); i++) {
+            Blocks.read(channel, block, (long) i * Scale.MEBIBYTE);
         }
+        return scale.megabytes() / ((System.nanoTime() - begin) / 1e9);
     }
 
     private static Path file(Path directory) {

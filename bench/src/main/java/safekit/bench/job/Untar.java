@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Unpacks an archive of small files with tar(1). Measures files per second. */
+/**
+ * Unpacks an archive of small files with tar(1). Measures files per second, until the secondary has
+ * them all.
+ */
 final class Untar implements Job {
     private static final int FILES_OF_A_DIRECTORY = 100;
 
@@ -12,9 +15,11 @@ final class Untar implements Job {
     private static final int SIZES = 12;
 
     private final Scale scale;
+    private final Replicas replicas;
     private final Path archive = Path.of("bench.tar");
 
-    Untar(Scale scale) {
+    Untar(Scale scale, Replicas replicas) {
+        this.replicas = replicas;
         this.scale = scale;
     }
 
@@ -41,6 +46,7 @@ final class Untar implements Job {
     public void turn(Path directory, Samples samples) throws IOException, InterruptedException {
         long begin = System.nanoTime();
         Commands.run("tar", "-xf", archive.toString(), "-C", directory.toString());
+        replicas.await(directory);
         double seconds = (System.nanoTime() - begin) / 1e9;
         samples.add("untar", scale.files() / seconds);
         Commands.run("rm", "-r", directory.resolve("bench-tree").toString());
@@ -49,10 +55,5 @@ final class Untar implements Job {
     @Override
     public void clean(Path directory) throws IOException {
         Files.deleteIfExists(archive);
-    }
-
-    @Override
-    public boolean warmsUp() {
-        return false;
     }
 }

@@ -4,7 +4,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.Map;
+import java.util.Objects;
 import safekit.bench.figures.Report;
 import safekit.bench.inside.Inside;
 import safekit.bench.job.Damage;
@@ -14,18 +15,29 @@ import safekit.lab.product.Node;
 import safekit.lab.product.Pair;
 
 /**
- * All directories that are compared. They exist at the same time on the same disk: a plain one, one
- * below a native passthrough file system, three below our file system on a lone node, and
- * replicated ones with either kind of acknowledgement. The property `safekit.before` may name the
- * dist tree of an earlier release, which then gets directories too.
+ * The directories that are compared, one for each selected {@link Target}. They exist at the same
+ * time on the same disk. The property `safekit.before` may name the dist tree of an earlier
+ * release, which then gets directories too.
  */
 final class Bed {
     private static final Duration MOUNTED = Duration.ofSeconds(20);
     private static final Duration FILLED = Duration.ofMinutes(10);
     private static final int FIRST_NUMBER = 2;
-    private static final String RECEIPT = "async='second'";
-    private static final String BOTH_DISKS = "async='none'";
-    private static final String COLLECTED = RECEIPT + " writeback='on'";
+
+    /** The attributes of {@code <rfs>} for each module. */
+    private static final Map<String, String> RFS =
+            Map.of(
+                    Target.ALONE, "async='second'",
+                    Target.SECOND, "async='second'",
+                    Target.NONE, "async='none'",
+                    Target.WRITEBACK, "async='second' writeback='on'",
+                    Target.SYNC, "async='second' commit='sync'",
+                    Target.SYNC_WRITEBACK, "async='second' commit='sync' writeback='on'");
+
+    /**
+     * Where node2's disk is mounted on node1, so that a job sees what the secondary has applied.
+     */
+    private static final String PEER_DISK = "node2-disk";
 
     /** A directory with many files, below the directory of the module that runs alone. */
     static final String NAMES = "names";
@@ -37,49 +49,67 @@ final class Bed {
     final List<Mirror> mirrors = new ArrayList<>();
 
     /**
-     * Prepares everything on a pair whose own module was never started, with this many files that
-     * nobody has looked at.
+     * Prepares the selected targets on a pair whose own module was never started. The lone node
+     * gets this many files that nobody has looked at.
      */
-    Bed(Pair pair, Report report, int names) {
+    Bed(Pair pair, Report report, Selection selection, int names) {
         this.pair = pair;
+        List<String> chosen = selection.targets();
         LabHost host = pair.node1().host();
         Path disk = host.disk();
         pair.node1().sh("mkdir -p plain").orThrow();
+        mountPeerDisk();
         targets.add(new Target(Target.RAW, disk.resolve("plain")));
-        if (Passthrough.mount(host, report)) {
+        if (chosen.contains(Target.NATIVE) && Passthrough.mount(host, report)) {
             targets.add(new Target(Target.NATIVE, disk.resolve("native")));
         }
-        targets.add(untracked(host));
-        Release today = Release.of(pair);
-        var alone = new Mirror(today, Target.ALONE, nextNumber(), RECEIPT);
-        List<String> line = Inside.worker(host, Damage.class);
-        line.addAll(List.of("names", alone.directory().resolve(NAMES).toString(), "" + names));
-        host.exec(FILLED, line.toArray(String[]::new)).orThrow();
-        add(alone.alone());
-        addPairs(today, name -> name);
-        String earlier = System.getProperty("safekit.before", "");
-        if (!earlier.isEmpty()) {
-            addEarlier(Release.beside(pair, Path.of(earlier).toAbsolutePath()));
+        if (chosen.contains(Target.UNTRACKED)) {
+            targets.add(untracked(host));
         }
-        if (Gluster.mount(pair, report)) {
+        for (String target : Target.MODULES) {
+            if (chosen.contains(target)) {
+                add(Release.of(pair), target, target, target.equals(Target.ALONE) ? names : 0);
+            }
+        }
+        String before = System.getProperty("safekit.before", "");
+        if (!before.isEmpty()) {
+            Release earlier = Release.beside(pair, Path.of(before).toAbsolutePath());
+            Target.MODULES.stream()
+                    .filter(selection::comparesWithEarlier)
+                    .forEach(target -> add(earlier, target, Target.before(target), 0));
+        }
+        if (chosen.contains(Target.GLUSTER) && Gluster.mount(pair, report)) {
             targets.add(new Target(Target.GLUSTER, disk.resolve("gluster/mount")));
         }
     }
 
-    /** Adds modules of an earlier release that are configured as those of today. */
-    private void addEarlier(Release earlier) {
-        add(new Mirror(earlier, Target.before(Target.ALONE), nextNumber(), RECEIPT).alone());
-        addPairs(earlier, Target::before);
+    /**
+     * A second mount of a device shares the caches of the first, so it shows each change at once.
+     */
+    private void mountPeerDisk() {
+        String device = pair.node2().sh("findmnt -n -o SOURCE -T .").orThrow().out().strip();
+        pair.node1().sh("mkdir %s && mount %s %1$s".formatted(PEER_DISK, device)).orThrow();
     }
 
-    private void addPairs(Release release, UnaryOperator<String> named) {
-        addPair(release, named.apply(Target.SECOND), RECEIPT);
-        addPair(release, named.apply(Target.NONE), BOTH_DISKS);
-        addPair(release, named.apply(Target.WRITEBACK), COLLECTED);
-    }
-
-    private void addPair(Release release, String name, String rfs) {
-        add(new Mirror(release, name, nextNumber(), rfs).alone().joined());
+    /** Starts a module that is configured as this target, with this many files in its directory. */
+    private void add(Release release, String target, String name, int files) {
+        var mirror =
+                new Mirror(release, name, nextNumber(), Objects.requireNonNull(RFS.get(target)));
+        LabHost host = pair.node1().host();
+        Path directory = mirror.directory();
+        if (files > 0) {
+            List<String> line = Inside.worker(host, Damage.class);
+            line.addAll(List.of("names", directory.resolve(NAMES).toString(), "" + files));
+            host.exec(FILLED, line.toArray(String[]::new)).orThrow();
+        }
+        mirrors.add(mirror.alone());
+        if (target.equals(Target.ALONE)) {
+            targets.add(new Target(name, directory));
+        } else {
+            mirror.joined();
+            Path copy = host.disk().resolve(PEER_DISK).resolve(directory.getFileName());
+            targets.add(new Target(name, directory, copy));
+        }
     }
 
     /** The ports of a module follow from its number, so no two modules share one. */
@@ -90,11 +120,6 @@ final class Bed {
     /** The nodes on which this module runs. */
     List<Node> nodes(Mirror mirror) {
         return mirror.name().startsWith(Target.ALONE) ? List.of(pair.node1()) : pair.nodes();
-    }
-
-    private void add(Mirror mirror) {
-        targets.add(new Target(mirror.name(), mirror.directory()));
-        mirrors.add(mirror);
     }
 
     private Target untracked(LabHost host) {

@@ -17,75 +17,64 @@ import safekit.lab.product.Pair;
 public final class JobRuns {
     private static final Duration DEADLINE = Duration.ofMinutes(30);
 
-    /** The figure for memory with many names in the kernel's cache. */
-    private static final String INODES = "inodes";
-
     /** The targets that are not ours. They may be unable to do some jobs. */
     private static final Set<String> FOREIGN = Set.of(Target.NATIVE, Target.GLUSTER);
 
-    /** The jobs that are measured, in this order. */
-    private static final List<String> JOBS =
-            List.of(
-                    "write4k_fsync_1job",
-                    "write4k_fsync_8jobs",
-                    "write4k_cache",
-                    "write4k_direct",
-                    "write1m",
-                    "read1m_cold",
-                    "read1m_warm",
-                    "read4k_cold",
-                    "read4k_warm",
-                    "names",
-                    "tree",
-                    "untar",
-                    "sqlite",
-                    "pgbench");
-
     /**
      * Jobs that run before anything is measured: they make Java compile the code of all processes,
-     * as it is on a server that has run for long.
+     * as it is on a server that has run for long. Data comes first, then directory operations.
      */
-    private static final List<String> WARM_UP = List.of("write4k_fsync_8jobs", "names");
-
-    private static final int WARM_UP_TURNS = 30;
+    private static final List<String> WARM_UP =
+            List.of("write4k_cache", "write4k_fsync_8jobs", "names");
 
     private final Report report;
     private final Bed bed;
     private final Scale scale;
+    private final List<String> jobs;
     private final int names;
 
     /** Prepares the targets on a pair whose own module was never started. */
-    public JobRuns(Report report, Pair pair, Scale scale) {
+    public JobRuns(Report report, Pair pair, Scale scale, Selection selection) {
         this.report = report;
-        this.names = scale.files() * 50;
-        this.bed = new Bed(pair, report, names);
+        this.jobs = selection.jobs();
+        this.names = jobs.contains(Selection.INODES) ? scale.files() * 50 : 0;
+        this.bed = new Bed(pair, report, selection, names);
         this.scale = scale;
     }
 
-    /** Runs all jobs whose name begins so; an empty text means all. */
-    public void run(String only) {
+    /** Runs the selected jobs. */
+    public void run() {
         try {
-            if (INODES.startsWith(only)) {
-                inodes();
+            if (jobs.contains(Selection.INODES)) {
+                bed.mirrors.stream()
+                        .filter(mirror -> mirror.name().equals(Target.ALONE))
+                        .forEach(this::inodes);
             }
-            WARM_UP.forEach(this::warmUp);
-            JOBS.stream().filter(job -> job.startsWith(only)).forEach(this::measure);
+            List<String> timed =
+                    jobs.stream().filter(job -> !job.equals(Selection.INODES)).toList();
+            boolean onlyData = timed.stream().allMatch(JobRuns::isData);
+            WARM_UP.stream().filter(job -> isData(job) || !onlyData).forEach(this::warmUp);
+            timed.forEach(this::measure);
         } catch (AssertionError | RuntimeException failure) {
             bed.mirrors.forEach(mirror -> System.err.println(mirror.describe()));
             throw failure;
         }
     }
 
+    /** Whether the job only reads or writes a few files. */
+    private static boolean isData(String job) {
+        return job.startsWith("write") || job.startsWith("read");
+    }
+
     /** Measures how much memory the module's process needs when the kernel knows many files. */
-    private void inodes() {
-        Mirror alone = bed.mirrors.getFirst();
+    private void inodes(Mirror alone) {
         Node node = bed.pair.node1();
         Peaks.reset(alone, List.of(node));
         List<Double> before = List.of(Peaks.megabytes(alone, node));
         String walk = "find " + alone.directory().resolve(Bed.NAMES) + " -size +1G";
         node.host().exec(DEADLINE, "sh", "-c", walk).orThrow();
         List<Double> after = List.of(Peaks.megabytes(alone, node));
-        report.add(Figure.median(INODES + "_" + names + "_rss", "MB", after, before));
+        report.add(Figure.median(Selection.INODES + "_" + names + "_rss", "MB", after, before));
     }
 
     private void measure(String job) {
@@ -105,6 +94,7 @@ public final class JobRuns {
                             }
                             report.remark("skipped: " + job + " on " + target + ", " + why);
                         });
+        measured.skippedTurns().forEach(why -> report.remark("skipped: " + job + " on " + why));
         measured.report(report, names);
         for (Mirror mirror : bed.mirrors) {
             memory(job, mirror);
@@ -112,8 +102,14 @@ public final class JobRuns {
     }
 
     private void warmUp(String job) {
-        var ours = bed.targets.stream().filter(target -> !FOREIGN.contains(target.name())).toList();
-        turns(job, scale.withTurns(WARM_UP_TURNS), ours);
+        List<Target> ours =
+                bed.targets.stream()
+                        .filter(
+                                target ->
+                                        !FOREIGN.contains(target.name())
+                                                && !target.name().equals(Target.RAW))
+                        .toList();
+        turns(job, scale.withTurns(2 * scale.turns()), ours);
     }
 
     private String turns(String job, Scale much, List<Target> targets) {
@@ -121,7 +117,10 @@ public final class JobRuns {
         var line = new ArrayList<>(Inside.worker(host, Turns.class));
         line.add(job);
         line.addAll(much.words());
-        targets.forEach(target -> line.add(target.directory().toString()));
+        for (Target target : targets) {
+            line.add(
+                    target.directory() + (target.copy() == null ? "" : Turns.COPY + target.copy()));
+        }
         return host.exec(DEADLINE, line.toArray(String[]::new)).orThrow().out();
     }
 

@@ -29,7 +29,8 @@ interface Area {
      *
      * @param quick with few repetitions
      * @param only measures only what begins so; empty: everything
+     * @param targets what replication compares, separated by commas; empty: everything
      * @param seed of what is left to chance
      */
-    record Request(boolean quick, String only, long seed) {}
+    record Request(boolean quick, String only, String targets, long seed) {}
 }

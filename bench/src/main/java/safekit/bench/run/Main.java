@@ -11,9 +11,9 @@ import safekit.bench.figures.Report;
 
 /**
  * Prints the figures of an area and keeps their samples below target/bench. Arguments: the area,
- * and `--quick` for few repetitions, `--only=name` for what begins so, or `--check` only to see
- * whether there is such an area. Exit codes: 0 all was measured, 1 something could not be, 2 there
- * is no such area. Needs root and target/safekit.
+ * and `--quick` for few repetitions, `--only=name` for what begins so, `--targets=a,b` for some
+ * targets of replication, or `--check` only to see whether there is such an area. Exit codes: 0 all
+ * was measured, 1 something could not be, 2 there is no such area. Needs root and target/safekit.
  */
 public final class Main {
     private static final List<Area> AREAS =
@@ -27,7 +27,6 @@ public final class Main {
                     new SimArea(),
                     new WebArea());
     private static final Path RESULTS = Path.of("target/bench");
-    private static final String ONLY = "--only=";
     private static final int FAILED = 1;
     private static final int USAGE = 2;
 
@@ -44,15 +43,22 @@ public final class Main {
         if (words.contains("--check")) {
             System.exit(0);
         }
-        String only =
-                words.stream()
-                        .filter(word -> word.startsWith(ONLY))
-                        .map(word -> word.substring(ONLY.length()))
-                        .findFirst()
-                        .orElse("");
-        var request = new Area.Request(words.contains("--quick"), only, System.nanoTime());
+        var request =
+                new Area.Request(
+                        words.contains("--quick"),
+                        option(words, "--only="),
+                        option(words, "--targets="),
+                        System.nanoTime());
         var report = new Report(name, System.out, RESULTS);
         System.exit(succeeds(report, area.orElseThrow(), request) ? 0 : FAILED);
+    }
+
+    private static String option(List<String> words, String prefix) {
+        return words.stream()
+                .filter(word -> word.startsWith(prefix))
+                .map(word -> word.substring(prefix.length()))
+                .findFirst()
+                .orElse("");
     }
 
     private static Optional<Area> area(String name) {

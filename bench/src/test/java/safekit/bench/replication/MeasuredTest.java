@@ -23,7 +23,8 @@ class MeasuredTest {
                         "area.read4k.c 50.0 1/s 100.0 0.50",
                         "area.read4k.alone 40.0 1/s 100.0 0.40",
                         "area.read4k.second 25.0 1/s 100.0 0.25",
-                        "area.read4k.alone_vs_c 40.0 1/s 50.0 0.80");
+                        "area.read4k.alone_vs_c 40.0 1/s 50.0 0.80",
+                        "area.read4k.second_vs_alone 25.0 1/s 40.0 0.63");
     }
 
     @Test
@@ -33,7 +34,23 @@ class MeasuredTest {
                         "area.w_latency.alone 20.0 us 10.0 2.00",
                         "area.w_latency.alone_p99 20.0 us 10.0 2.00",
                         "area.w_latency.alone_p99.9 20.0 us 10.0 2.00",
-                        "area.w_latency.alone_max 20.0 us 10.0 2.00");
+                        "area.w_latency.alone_max 20.0 us 10.0 2.00",
+                        "area.w_added.alone 10.0 us - -");
+    }
+
+    @Test
+    void a_pair_shows_what_it_adds_to_the_plain_directory_and_to_a_lone_node() {
+        assertThat(report("w_latency 0 10\nw_latency 2 20\nw_latency 3 55\n"))
+                .endsWith(
+                        "area.w_added.second 45.0 us - -",
+                        "area.w_added.second_vs_alone 35.0 us - -");
+    }
+
+    @Test
+    void skipped_turns_are_counted_and_are_no_failure() {
+        var measured = Measured.parse("? 2 not cached\nr 2 5\n? 2 not cached\n", TARGETS);
+        assertThat(measured.skippedTurns()).containsExactly("alone, not cached, turns: 2");
+        assertThat(measured.failures()).isEmpty();
     }
 
     @Test
