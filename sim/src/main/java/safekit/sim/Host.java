@@ -10,6 +10,7 @@ import safekit.core.mirror.MirrorState;
 import safekit.core.mirror.Order;
 import safekit.core.mirror.Phase;
 import safekit.core.mirror.Settings;
+import safekit.core.mirror.TakeoverForecast;
 import safekit.core.mirror.Warden;
 import safekit.sim.chance.Draw;
 import safekit.sim.disk.Disk;
@@ -281,7 +282,10 @@ final class Host {
         data.watch();
         hanging.turn();
         raise(Event.Turn::new);
-        world.agenda.after(settings.pulseNanos() / 2, () -> turn(mine));
+        MirrorState state = state();
+        long deadline = state == null ? Long.MAX_VALUE : TakeoverForecast.nextDeadline(state);
+        long wait = Math.min(settings.pulseNanos() / 2, deadline - world.agenda.now());
+        world.agenda.after(wait, () -> turn(mine));
     }
 
     long stalledUntil() {

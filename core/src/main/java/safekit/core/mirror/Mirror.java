@@ -35,12 +35,8 @@ public final class Mirror {
         TaskRules.next(move);
         PolicyRules.answerIfGivenUp(move);
         Display.refresh(move);
+        TakeoverForecast.notifySecondary(state, move);
         return new Step(move.s, move.reason(), move.effects());
-    }
-
-    /** When the next {@link Event.Turn} is due, in nanoseconds of CLOCK_BOOTTIME. */
-    public static long wakeAt(MirrorState state) {
-        return state.turnedAt + state.settings.pulseNanos() / 2;
     }
 
     private static void dispatch(Move move, Event event) {

@@ -51,15 +51,19 @@ final class SecondRules {
         }
     }
 
-    /** Claims the role with each pulse while the primary is silent. */
+    /**
+     * Claims the role while the primary is silent: at once, because the timeout counts from the
+     * first claim, and then with each pulse.
+     */
     static void claim(Move move, boolean pulse) {
         MirrorState s = move.s;
-        if (Silence.isDoubt(move) && !s.claiming) {
+        boolean first = Silence.isDoubt(move) && !s.claiming;
+        if (first) {
             s.claiming = true;
             move.because("the primary is silent: claims its role");
             move.askAfresh();
         }
-        if (s.claiming && pulse) {
+        if (first || (s.claiming && pulse)) {
             move.send(Verb.CLAIM, s.nonce, s.peerIncarnation);
         }
     }

@@ -27,6 +27,7 @@ import safekit.core.mirror.Mirror;
 import safekit.core.mirror.MirrorState;
 import safekit.core.mirror.Order;
 import safekit.core.mirror.Phase;
+import safekit.core.mirror.TakeoverForecast;
 import safekit.core.mirror.Task;
 import safekit.core.script.ScriptTable;
 import safekit.core.status.StaleState;
@@ -168,6 +169,11 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
     @Override
     public void timePassed(long nowNanos) {
         happened(new Event.Turn(nowNanos));
+    }
+
+    @Override
+    public long nextDeadline() {
+        return TakeoverForecast.nextDeadline(state);
     }
 
     private void execute(Effect effect) {

@@ -48,6 +48,11 @@ final class ModuleLoop<E> {
 
         /** Called in each turn: evaluates failover rules and updates resources. */
         void turned();
+
+        /** A time of {@link BootClock} at which the machine needs a turn, regular or not. */
+        default long nextDeadline() {
+            return Long.MAX_VALUE;
+        }
     }
 
     /**
@@ -175,6 +180,7 @@ final class ModuleLoop<E> {
             journal.begins();
             machine().timePassed(BootClock.nanos());
             machine().turned();
+            turnAt = Math.min(turnAt, machine().nextDeadline());
         }
         long wait = Math.max(0, turnAt - BootClock.nanos());
         @Nullable Runnable raisedHere = own.poll();
