@@ -346,6 +346,9 @@ public final class Outstanding {
         if (!window.answersEarly() || (states[i] & (LOCAL | EARLY)) != LOCAL || remote(sequence)) {
             return false;
         }
+        if (sequence <= waived) {
+            return false; // It has outlasted the rule ALONE, so no barrier would wait for it.
+        }
         long lag = starts[i] - starts[index(Math.max(confirmed + 1, oldest))];
         return earlyBytes + sizes[i] <= window.bytes() && lag < window.nanos();
     }

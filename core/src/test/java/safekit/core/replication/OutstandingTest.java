@@ -3,8 +3,12 @@ package safekit.core.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import safekit.core.base.Check;
@@ -13,6 +17,10 @@ import safekit.core.replication.Outstanding.Rule;
 
 class OutstandingTest {
     private static final int CAPACITY = 16;
+    private static final CommitWindow WINDOW = new CommitWindow(10, 25);
+
+    /** An fsync, and the early changes that it must still wait for. */
+    private record Fsync(long barrier, Set<Long> awaited) {}
 
     /** One operation in the simple model. */
     private static final class Modelled {
@@ -22,6 +30,11 @@ class OutstandingTest {
         private boolean local;
         private boolean synced;
         private boolean answered;
+        private long bytes;
+        private CommitWindow window = CommitWindow.WRITE;
+
+        /** Whether it was let into the window, and the secondary still has to confirm it. */
+        private boolean early;
 
         Modelled(boolean travels, boolean sync, long start) {
             this.travels = travels;
@@ -35,7 +48,9 @@ class OutstandingTest {
         private final Random random;
         private final Outstanding real = new Outstanding(CAPACITY);
         private final TreeMap<Long, Modelled> all = new TreeMap<>();
+        private final List<Fsync> fsyncs = new ArrayList<>();
         private long confirmed;
+        private long newestWhenAlone;
         private boolean open;
         private Rule rule = Rule.ALONE;
         private long now;
@@ -57,15 +72,43 @@ class OutstandingTest {
             Modelled m = of(sequence);
             return switch (rule) {
                 case ALONE -> m.local;
-                case PAIRED -> m.local && remote(sequence);
+                case PAIRED -> m.local && (m.early || remote(sequence));
                 case FROZEN -> false;
                 case NOTHING -> true;
             };
         }
 
+        List<Long> early() {
+            return all.keySet().stream().filter(sequence -> of(sequence).early).toList();
+        }
+
+        long earlyBytes() {
+            return early().stream().mapToLong(sequence -> of(sequence).bytes).sum();
+        }
+
+        /** A change is tried against its window when it is done here, and when PAIRED is set. */
+        void tryWindow(long sequence) {
+            Modelled m = of(sequence);
+            if (rule == Rule.PAIRED && m.local && !m.answered && !m.early && !remote(sequence)) {
+                m.early =
+                        m.window.answersEarly()
+                                && sequence > newestWhenAlone
+                                && earlyBytes() + m.bytes <= m.window.bytes()
+                                && m.start - all.higherEntry(confirmed).getValue().start
+                                        < m.window.nanos();
+            }
+        }
+
+        /** The secondary has the changes up to this one, or no longer counts. */
+        void covered(long upTo) {
+            all.headMap(upTo, true).values().forEach(m -> m.early = false);
+            fsyncs.forEach(fsync -> fsync.awaited().removeIf(sequence -> sequence <= upTo));
+        }
+
         void step() {
             now++;
-            switch (random.nextInt(12)) {
+            switch (random.nextInt(13)) {
+                case 12 -> fsyncs.add(new Fsync(real.barrier(), new HashSet<>(early())));
                 case 0, 1, 2 -> begin();
                 case 3, 4, 5 -> localDone();
                 case 6, 7 -> remoteDone();
@@ -79,9 +122,15 @@ class OutstandingTest {
         void begin() {
             if (real.accepts()) {
                 boolean sync = random.nextInt(4) == 0;
-                long sequence = sync ? real.beginSync(now, true) : real.begin(now);
+                var m = new Modelled(open, sync, now);
+                if (!sync && random.nextInt(4) > 0) {
+                    m.bytes = random.nextInt(8);
+                    m.window = WINDOW;
+                }
+                long sequence =
+                        sync ? real.beginSync(now, true) : real.begin(now, m.bytes, m.window);
                 assertThat(all).doesNotContainKey(sequence);
-                all.put(sequence, new Modelled(open, sync, now));
+                all.put(sequence, m);
             }
         }
 
@@ -89,6 +138,7 @@ class OutstandingTest {
             for (long sequence : all.keySet().stream().toList()) {
                 if (!of(sequence).local && random.nextInt(3) == 0) {
                     of(sequence).local = true;
+                    tryWindow(sequence);
                     real.localDone(sequence);
                     return;
                 }
@@ -99,6 +149,7 @@ class OutstandingTest {
             if (open && real.newest() > 0) {
                 long upTo = Math.min(real.newest(), confirmed + random.nextInt(4));
                 confirmed = Math.max(confirmed, upTo);
+                covered(upTo);
                 real.remoteDone(upTo);
             }
         }
@@ -126,10 +177,21 @@ class OutstandingTest {
                 assertThat(real.unsent() > 0).isEqualTo(unsent);
                 Rule wanted = which == 2 ? Rule.ALONE : which == 3 ? Rule.FROZEN : Rule.PAIRED;
                 if (wanted != Rule.PAIRED || (open && !unsent)) {
-                    rule = wanted;
-                    real.rule(wanted);
+                    rule(wanted);
                 }
             }
+        }
+
+        void rule(Rule wanted) {
+            rule = wanted;
+            if (wanted == Rule.ALONE) {
+                newestWhenAlone = real.newest();
+                covered(newestWhenAlone);
+            } else if (wanted == Rule.NOTHING) {
+                all.values().forEach(m -> m.early = false);
+            }
+            all.keySet().forEach(this::tryWindow);
+            real.rule(wanted);
         }
 
         void take() {
@@ -150,7 +212,7 @@ class OutstandingTest {
         void compare() {
             while (!all.isEmpty()) {
                 Modelled first = all.firstEntry().getValue();
-                if (!first.answered || !first.local) {
+                if (!first.answered || !first.local || first.early) {
                     break;
                 }
                 all.pollFirstEntry();
@@ -164,6 +226,15 @@ class OutstandingTest {
                 }
             }
             assertThat(real.oldestUnconfirmed()).isEqualTo(oldest);
+            assertThat(real.unconfirmedBytes()).isEqualTo(earlyBytes());
+            assertThat(real.unconfirmedNanos(now))
+                    .isEqualTo(early().isEmpty() ? 0 : now - of(early().getFirst()).start);
+            for (Fsync fsync : fsyncs) {
+                assertThat(real.passed(fsync.barrier()))
+                        .as("%s may return", fsync)
+                        .isEqualTo(fsync.awaited().isEmpty());
+            }
+            fsyncs.removeIf(fsync -> fsync.awaited().isEmpty());
         }
     }
 
@@ -175,6 +246,11 @@ class OutstandingTest {
                     var world = new World(random);
                     for (int i = 0; i < 400; i++) {
                         world.step();
+                    }
+                    world.rule(Rule.NOTHING);
+                    for (int i = 0; i <= CAPACITY; i++) {
+                        world.take();
+                        world.compare();
                     }
                 });
     }
