@@ -14,6 +14,8 @@ BENCH := $(JDK25)/bin/java --enable-native-access=safekit.lab -p lab/target/clas
 NPM_RUN := packaging/npm-run
 BUILT := target/safekit/Application_Modules/demo/notes.safe
 ROUNDS := 100
+POWER_OFFS = -Dpostgres.rounds=$(ROUNDS) -Dsqlite.rounds=$(ROUNDS) -Dmariadb.rounds=$(ROUNDS) \
+    $(if $(SEED),-Dpower.seed=$(SEED))
 FIRST_RELEASE := 8d86165
 # Puts the sources of an earlier commit into target/before.
 checkout = rm -rf target/before && git clone -q . target/before && git -C target/before checkout -q $(1)
@@ -160,8 +162,8 @@ soak: prepare-test $(BUILT)
 	mvn -B -pl replication -am test -Dtest=DifferentialTest -Dsurefire.failIfNoSpecifiedTests=false \
 	    -Dfsx.operations=$(or $(OPERATIONS),1000000) -Dtest.timeout='3 h'
 	$(LONG_LAB) -Dtest='FaultOn*Test,PostgresTest,SqliteTest,ApplicationsTest' \
-	    -Dpostgres.rounds=$(ROUNDS) -Dsqlite.rounds=$(ROUNDS) -Duntar.files=20000 \
-	    $(if $(SEED),-Dpower.seed=$(SEED))
+	    $(POWER_OFFS) -Dpower.commit=write -Duntar.files=20000
+	$(LONG_LAB) -Dtest='PostgresTest,SqliteTest,ApplicationsTest' $(POWER_OFFS) -Dpower.commit=sync
 	$(LONG_LAB) -Dtest='FaultOn*Test' -Dfaults.async=second
 	$(LONG_LAB) -Dtest=DiskFaultTest -Dfaults.cells='.*'
 	$(LONG_LAB) -Dtest=WitnessTest -Dwitness.rounds=50

@@ -8,8 +8,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
 import safekit.lab.acceptance.PowerOffs.Victims;
 import safekit.lab.host.Outcome;
@@ -21,6 +23,7 @@ import safekit.lab.product.NotesModule;
 class ApplicationsTest extends OnTwoNodes {
     private static final Duration LONG = Duration.ofMinutes(5);
     private static final NotesModule MODULE = NotesModule.quick();
+    private static final int ROUNDS = Integer.getInteger("mariadb.rounds", 1);
     private static final int FILES = Integer.getInteger("untar.files", 1_000);
     private static final int FILES_IN_DIRECTORY = 100;
     private static final int FILE_BYTES = 8000;
@@ -73,14 +76,30 @@ class ApplicationsTest extends OnTwoNodes {
     @EnabledIf(
             value = "hasMariaDb",
             disabledReason = "MariaDB is not installed: apt-get install mariadb-server")
+    @Timeout(value = 1, unit = TimeUnit.DAYS)
     void mariadb_goes_on_after_a_failover() {
+        mariadbSurvives("none");
+    }
+
+    @Test
+    @EnabledIf(
+            value = "hasMariaDb",
+            disabledReason = "MariaDB is not installed: apt-get install mariadb-server")
+    @Timeout(value = 1, unit = TimeUnit.DAYS)
+    void mariadb_loses_no_transaction_when_the_secondary_writes_later() {
+        mariadbSurvives("second");
+    }
+
+    /** One round, or as many as the property `mariadb.rounds` says. */
+    private void mariadbSurvives(String async) {
         pair.bothStopped();
         pair.nodes().forEach(MariaDb::installOn);
-        pair.configure(MODULE);
+        NotesModule module = PowerOffs.configured(MODULE, async);
+        pair.configure(module);
         pair.paired();
         try (var mariadb = new MariaDb(pair)) {
             mariadb.begin();
-            new PowerOffs(pair, mariadb).rounds(1, List.of(Victims.PRIMARY));
+            new PowerOffs(pair, module, mariadb).rounds(ROUNDS, List.of(Victims.PRIMARY));
         }
         pair.primary().order("swap");
         pair.converges();

@@ -15,4 +15,10 @@ interface Database {
      * damaged.
      */
     void nothingIsLost();
+
+    /** The name of the database, for the output. */
+    String name();
+
+    /** How many transactions were acknowledged until now. */
+    long commits();
 }

@@ -78,13 +78,24 @@ final class MariaDb implements Database, AutoCloseable {
 
     /** Makes the table and starts the load. */
     void begin() {
-        query(QUERY, "create table promises (number int primary key) engine=innodb").orThrow();
+        query(QUERY, "create or replace table promises (number int primary key) engine=innodb")
+                .orThrow();
         promises.begin();
     }
 
     @Override
     public void awaitProgress(Duration deadline) {
         promises.awaitProgress(deadline);
+    }
+
+    @Override
+    public String name() {
+        return "MariaDB";
+    }
+
+    @Override
+    public long commits() {
+        return promises.acknowledged().size();
     }
 
     @Override

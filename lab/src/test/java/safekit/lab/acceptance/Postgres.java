@@ -150,6 +150,16 @@ final class Postgres implements Database, AutoCloseable {
     }
 
     @Override
+    public String name() {
+        return "PostgreSQL";
+    }
+
+    @Override
+    public long commits() {
+        return promises.acknowledged().size() + acknowledged.get();
+    }
+
+    @Override
     public void nothingIsLost() {
         assertThat(lost()).isEmpty();
         assertThat(lostTransactions()).isZero();

@@ -67,11 +67,12 @@ class PostgresTest extends OnTwoNodes {
      */
     private void survives(String async, int rounds, Victims... victims) {
         pair.bothStopped();
-        pair.configure(MODULE.withReplication("async", async));
+        NotesModule module = PowerOffs.configured(MODULE, async);
+        pair.configure(module);
         pair.paired();
         try (var postgres = new Postgres(pair)) {
             postgres.begin();
-            new PowerOffs(pair, postgres).rounds(rounds, List.of(victims));
+            new PowerOffs(pair, module, postgres).rounds(rounds, List.of(victims));
             postgres.quiesce();
             postgres.nothingIsLost();
             pair.becomesEqual();

@@ -7,14 +7,19 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import safekit.lab.host.Cut;
 import safekit.lab.host.Outcome;
 import safekit.lab.product.Node;
+import safekit.lab.product.NotesModule;
 import safekit.lab.product.Pair;
 
 /**
  * Switches nodes off at random moments while a database works on them, in rounds. After each round
  * nothing acknowledged is lost, the pair is whole, and not more was copied than was written to the
- * two disks meanwhile. The seed is printed; {@code -Dpower.seed=} takes it again.
+ * two disks meanwhile. The seed is printed; {@code -Dpower.seed=} takes it again. {@code
+ * -Dpower.commit=} sets {@code <rfs commit>}, and {@code -Dpower.victims=PRIMARY,BOTH} replaces the
+ * victims of the test.
  */
 final class PowerOffs {
     /** The node or nodes that lose power in a round, by their roles at its beginning. */
@@ -52,25 +57,53 @@ final class PowerOffs {
     private static final Duration BETWEEN = Duration.ofMillis(200);
 
     private final Pair pair;
+    private final NotesModule module;
     private final Database database;
     private final Random random;
     private int cuts;
+    private int failovers;
     private int forgotten;
 
-    PowerOffs(Pair pair, Database database) {
+    PowerOffs(Pair pair, NotesModule module, Database database) {
         this.pair = pair;
+        this.module = module;
         this.database = database;
         long seed = Long.getLong("power.seed", System.nanoTime());
         this.random = new Random(seed);
-        System.out.println("power-offs: -Dpower.seed=" + seed);
+        System.out.println(database.name() + ": -Dpower.seed=" + seed);
+    }
+
+    /**
+     * The module with this {@code async}. Unless the property chooses, "none" runs with {@code
+     * commit="write"} and "second" with {@code commit="sync"}: the strictest and the weakest pair.
+     */
+    static NotesModule configured(NotesModule module, String async) {
+        String commit = System.getProperty("power.commit", async.equals("none") ? "write" : "sync");
+        return module.withReplication("async", async).withReplication("commit", commit);
     }
 
     /** Runs this many rounds, and takes the victims in turn. */
-    void rounds(int count, List<Victims> victims) {
+    void rounds(int count, List<Victims> usual) {
+        String chosen = System.getProperty("power.victims");
+        List<Victims> victims =
+                chosen == null
+                        ? usual
+                        : Stream.of(chosen.split(",", -1)).map(Victims::valueOf).toList();
         for (int round = 0; round < count; round++) {
             round(round + 1, victims.get(round % victims.size()));
         }
-        System.out.printf("%d of %d power-offs lost what was not synced%n", forgotten, cuts);
+        long commits = database.commits();
+        database.nothingIsLost();
+        System.out.printf(
+                "%s, async=%s, commit=%s: %d power-offs, %d failovers, all %d acknowledged commits"
+                        + " kept; %d power-offs lost what was not synced%n",
+                database.name(),
+                module.replication().get("async"),
+                module.replication().get("commit"),
+                cuts,
+                failovers,
+                commits,
+                forgotten);
         if (cuts >= FEW) {
             assertThat(forgotten).isPositive();
         }
@@ -83,8 +116,15 @@ final class PowerOffs {
         pair.mark();
         instant(BEFORE);
         switch (victims) {
-            case PRIMARY -> loses(primary, secondary);
-            case SECONDARY -> loses(secondary, primary);
+            case PRIMARY -> {
+                failsOver(primary, secondary);
+                returns(primary);
+            }
+            case SECONDARY -> {
+                powerOff(secondary);
+                survives(primary);
+                returns(secondary);
+            }
             case BOTH -> bothLose(primary, secondary);
             case SUCCESSIVELY -> successorLoses(primary, secondary);
         }
@@ -93,12 +133,12 @@ final class PowerOffs {
         database.nothingIsLost();
         Outcome verified = pair.peer(pair.primary()).attempt("rfsverify");
         assertThat(verified.exit()).as(verified.toString()).isZero();
-        System.out.printf("power-off %d of %s: %s%n", number, victims, resynchronised());
+        System.out.printf(
+                "%s: round %d, %s: %s%n", database.name(), number, victims, resynchronised());
     }
 
-    /** Switches a node off, and sometimes once more while it is brought up to date. */
-    private void loses(Node victim, Node survivor) {
-        vanishes(victim, survivor);
+    /** Starts a node again, and sometimes switches it off once more during its resync. */
+    private void returns(Node victim) {
         comesBack(victim);
         victim.start();
         if (random.nextInt(3) == 0) {
@@ -109,8 +149,24 @@ final class PowerOffs {
         }
     }
 
-    private void vanishes(Node victim, Node survivor) {
-        powerOff(victim);
+    /**
+     * Switches the primary off. With {@code commit="sync"} its stream is cut a moment earlier: on
+     * the lab's network the secondary lags so little that a commit which did not wait for it would
+     * almost always survive by chance.
+     */
+    private void failsOver(Node primary, Node secondary) {
+        failovers++;
+        writeUnsynced(primary);
+        if ("sync".equals(module.replication().get("commit"))) {
+            pair.lab().cut(Cut.oneWay(primary.name(), secondary.name()).of(Cut.Traffic.FLOW));
+            instant(BEFORE);
+        }
+        primary.host().powerOff();
+        pair.lab().heal();
+        survives(secondary);
+    }
+
+    private void survives(Node survivor) {
         survivor.becomes("ALONE Ready");
         database.awaitProgress(PROGRESS);
         database.nothingIsLost();
@@ -121,7 +177,7 @@ final class PowerOffs {
      * it has a mixture of data and must wait, or it was just done and takes over.
      */
     private void successorLoses(Node primary, Node successor) {
-        vanishes(primary, successor);
+        failsOver(primary, successor);
         comesBack(primary);
         primary.start();
         instant(COPYING);
@@ -140,14 +196,18 @@ final class PowerOffs {
         pair.nodes().forEach(Node::start);
     }
 
-    /**
-     * Writes something without syncing it and switches the node off. When it is gone afterwards,
-     * the disk has really forgotten it; now and then the product syncs the whole disk in between.
-     */
     private void powerOff(Node node) {
+        writeUnsynced(node);
+        node.host().powerOff();
+    }
+
+    /**
+     * Writes something without syncing it, before each power-off. When it is gone afterwards, the
+     * disk has really forgotten it; now and then the product syncs the whole disk in between.
+     */
+    private void writeUnsynced(Node node) {
         cuts++;
         node.sh("echo forgotten >unsynced").orThrow();
-        node.host().powerOff();
     }
 
     private void comesBack(Node node) {

@@ -78,6 +78,16 @@ final class Sqlite implements Database, AutoCloseable {
     }
 
     @Override
+    public String name() {
+        return "SQLite " + journal;
+    }
+
+    @Override
+    public long commits() {
+        return promised.size();
+    }
+
+    @Override
     public void nothingIsLost() {
         var lost = new TreeSet<>(promised);
         Node serving = serving().orElseThrow(() -> new AssertionError("nobody serves"));

@@ -52,13 +52,14 @@ class SqliteTest extends OnTwoNodes {
      */
     private void survives(String async, int rounds, Victims... victims) {
         pair.bothStopped();
-        pair.configure(MODULE.withReplication("async", async));
+        NotesModule module = PowerOffs.configured(MODULE, async);
+        pair.configure(module);
         pair.paired();
         try (var rollback = new Sqlite(pair, "delete");
                 var ahead = new Sqlite(pair, "wal")) {
             rollback.begin();
             ahead.begin();
-            new PowerOffs(pair, new Both(rollback, ahead)).rounds(rounds, List.of(victims));
+            new PowerOffs(pair, module, new Both(rollback, ahead)).rounds(rounds, List.of(victims));
         }
         pair.becomesEqual();
     }
@@ -68,6 +69,16 @@ class SqliteTest extends OnTwoNodes {
         public void awaitProgress(Duration deadline) {
             one.awaitProgress(deadline);
             other.awaitProgress(deadline);
+        }
+
+        @Override
+        public String name() {
+            return one.name() + " and " + other.name();
+        }
+
+        @Override
+        public long commits() {
+            return one.commits() + other.commits();
         }
 
         @Override
