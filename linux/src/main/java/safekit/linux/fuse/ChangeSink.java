@@ -12,7 +12,8 @@ package safekit.linux.fuse;
  * in its cache already.
  *
  * <p>A request may make two changes, as a write that first clears set-user-ID: each comes here in
- * its order, and the reply of the first sends nothing.
+ * its order, and the reply of the first sends nothing. A synchronous write to an uncached file is
+ * followed by a SYNC, and is answered when both replies are sent.
  */
 public interface ChangeSink {
     /**

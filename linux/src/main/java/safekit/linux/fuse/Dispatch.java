@@ -9,6 +9,7 @@ import safekit.linux.sys.Errno;
 final class Dispatch {
     private final MountState served;
     private final FileRequests files;
+    private final WriteRequests writes;
     private final NameRequests names;
     private final AttributeRequests attributes;
     private final DirectoryRequests directories;
@@ -16,6 +17,7 @@ final class Dispatch {
     Dispatch(MountState served) {
         this.served = served;
         files = new FileRequests(served);
+        writes = new WriteRequests(served, files);
         names = new NameRequests(served, files);
         attributes = new AttributeRequests(served, files);
         directories = new DirectoryRequests(served);
@@ -48,8 +50,8 @@ final class Dispatch {
     private int result(Exchange x) {
         return switch (x.request.opcode()) {
             case FuseOpcode.READ -> files.read(x);
-            case FuseOpcode.WRITE -> files.write(x);
-            case FuseOpcode.FSYNC, FuseOpcode.FSYNCDIR -> files.sync(x);
+            case FuseOpcode.WRITE -> writes.write(x);
+            case FuseOpcode.FSYNC, FuseOpcode.FSYNCDIR -> writes.sync(x);
             case FuseOpcode.LOOKUP -> names.lookup(x);
             case FuseOpcode.GETATTR -> attributes.attributes(x);
             case FuseOpcode.SETATTR -> attributes.setAttributes(x);
@@ -62,7 +64,7 @@ final class Dispatch {
             case FuseOpcode.BATCH_FORGET -> names.batchForget(x);
             case FuseOpcode.FALLOCATE -> files.allocate(x);
             case FuseOpcode.LSEEK -> files.seek(x);
-            case FuseOpcode.SYNCFS -> files.syncTree(x);
+            case FuseOpcode.SYNCFS -> writes.syncTree(x);
             case FuseOpcode.STATFS -> attributes.space(x);
             case FuseOpcode.READLINK -> attributes.readLink(x);
             case FuseOpcode.INIT -> Negotiation.answer(x, served);

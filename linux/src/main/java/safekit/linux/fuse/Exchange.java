@@ -187,17 +187,26 @@ final class Exchange {
      * application another result.
      */
     int commit(int errno, int result) {
-        PendingReply reply = served.replies.take();
-        int failure = result < 0 ? -result : 0;
-        reply.prepare(channel, request.unique(), failure, answer.body(), Math.max(result, 0));
+        return commit(errno, prepare(result));
+    }
+
+    /** Tells the sink the end of the change and gives it this reply. */
+    int commit(int errno, Reply reply) {
         changing = false;
         served.sink.after(change, errno, reply);
         return ANSWERED;
     }
 
+    /** Copies the answer with this result into a reply that can be sent later. */
+    Reply prepare(int result) {
+        PendingReply reply = served.replies.take();
+        int failure = result < 0 ? -result : 0;
+        reply.prepare(channel, request.unique(), failure, answer.body(), Math.max(result, 0));
+        return reply;
+    }
+
     /** Tells the sink the end of a change that is only a part of the request. */
     void commitPart(int result) {
-        changing = false;
-        served.sink.after(change, result < 0 ? -result : 0, SILENT);
+        int _ = commit(result < 0 ? -result : 0, SILENT);
     }
 }

@@ -9,7 +9,7 @@ import safekit.linux.sys.Files;
 import safekit.linux.sys.Memory;
 import safekit.linux.sys.OpenFlags;
 
-/** Serves requests on open files. Results as in {@link Dispatch}. */
+/** Serves requests on open files, except writes and syncs. Results as in {@link Dispatch}. */
 final class FileRequests {
     /** Tells the kernel to keep cached pages when the file is opened again. */
     static final int KEEP_CACHE = 2;
@@ -17,11 +17,10 @@ final class FileRequests {
     /** Tells the kernel to read and write the backing file itself. */
     private static final int PASSTHROUGH = 0x80;
 
-    private static final int WRITE_HEADER = 40;
+    /** Tells the kernel to bypass its cache, and to send writes without locking the file. */
+    private static final int UNCACHED = 1 /* DIRECT_IO */ | 1 << 6 /* PARALLEL_DIRECT_WRITES */;
+
     private static final int OPEN_KILLS_PRIVILEGES = 1;
-    private static final int WRITE_OF_CACHE = 1;
-    private static final int WRITE_KILLS_PRIVILEGES = 4;
-    private static final int DATA_ONLY = 1;
     private static final int KEEP_SIZE = 1;
     private static final int SEEK_DATA = 3;
 
@@ -84,8 +83,9 @@ final class FileRequests {
                 && !served.sink.replicates(file.inode(), file.generation())) {
             backing = served.backings.open(file.inode(), descriptor);
         }
-        int flags = backing == Backings.NONE ? KEEP_CACHE : PASSTHROUGH;
-        x.answer.open(offset, descriptor, flags, backing);
+        boolean direct = (x.request.intAt(0) & OpenFlags.DIRECT) != 0 && backing == Backings.NONE;
+        int cache = served.cacheModes.opened(file.inode(), direct) ? UNCACHED : KEEP_CACHE;
+        x.answer.open(offset, descriptor, backing == Backings.NONE ? cache : PASSTHROUGH, backing);
     }
 
     /** Closes a file whose truncation failed, for it must not count as open. */
@@ -99,6 +99,7 @@ final class FileRequests {
         if (canMap(flags)) {
             served.mappable.closed(inode);
         }
+        served.cacheModes.closed(inode);
         served.backings.close(descriptor);
         served.openFiles.close(descriptor);
     }
@@ -153,79 +154,6 @@ final class FileRequests {
             done += count;
         }
         return (int) done;
-    }
-
-    int write(Exchange x) {
-        int descriptor = served.openFiles.of(x.request.longAt(0));
-        long offset = x.request.longAt(8);
-        int size = x.request.intAt(16);
-        int flags = x.request.intAt(20);
-        long data = x.request.at(WRITE_HEADER, size);
-        long node = x.request.node();
-        long inode = served.inode(node);
-        long generation = served.generation(node);
-        ReentrantLock lock = served.locks.file(inode);
-        lock.lock();
-        try {
-            if ((flags & WRITE_KILLS_PRIVILEGES) != 0) {
-                int refused = clearPrivileges(x, new InodeId(inode, generation), descriptor);
-                if (refused != 0) {
-                    return -refused;
-                }
-            }
-            x.beginData(Change.Kind.WRITE, inode, generation);
-            x.change.offset = offset;
-            x.change.length = size;
-            x.change.data = x.writtenBytes(data, size);
-            int refused = x.before();
-            if (refused != 0) {
-                return -refused;
-            }
-            return written(x, descriptor, data, offset);
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private static int written(Exchange x, int descriptor, long data, long offset) {
-        int size = x.request.intAt(16);
-        x.beginAllocation(size);
-        long count = LowerFile.write(descriptor, data, size, offset);
-        x.endAllocation();
-        // Nobody asks for the times here: since Linux 6.13 a time that was looked at makes the next
-        // write change the inode, and each fsync then waits for a commit of the journal.
-        if (count < 0) {
-            return x.commit((int) count);
-        }
-        if (count < size && (x.request.intAt(20) & WRITE_OF_CACHE) != 0) {
-            // The kernel looks at the error only when it writes its pages back.
-            return x.commit(-Errno.ENOSPC);
-        }
-        Memory.putInt(x.answer.body(), (int) count);
-        Memory.putInt(x.answer.body() + 4, 0);
-        // Less than asked was written: the application learns how much, the sink that it failed.
-        return x.commit(count < size ? Errno.ENOSPC : 0, 8);
-    }
-
-    /** Syncs the file without its lock: what was answered before is in the file already. */
-    int sync(Exchange x) {
-        int descriptor = served.openFiles.of(x.request.longAt(0));
-        int flags = x.request.intAt(8) & DATA_ONLY;
-        long node = x.request.node();
-        x.beginData(Change.Kind.SYNC, served.inode(node), served.generation(node));
-        x.change.flags = flags;
-        int refused = x.before();
-        if (refused != 0) {
-            return -refused;
-        }
-        return x.commit(flags == 0 ? Files.sync(descriptor) : Files.syncData(descriptor));
-    }
-
-    int syncTree(Exchange x) {
-        InodeId root = served.tree.root();
-        x.beginData(Change.Kind.SYNC, root.inode(), root.generation());
-        int refused = x.before();
-        return refused == 0 ? x.commit(served.tree.sync()) : -refused;
     }
 
     int allocate(Exchange x) {

@@ -23,6 +23,7 @@ final class MountState {
     volatile boolean extendedXattr;
 
     final Backings backings = new Backings();
+    final CacheModes cacheModes = new CacheModes();
     final UnnamedFiles unnamed = new UnnamedFiles();
     final MappableFiles mappable = new MappableFiles();
     final Locks locks = new Locks();

@@ -19,8 +19,10 @@ final class Negotiation {
     private static final int PAGES = Exchange.MAXIMUM_WRITE / ResourceLimits.pageSize();
 
     private static final int FLAGS_2 = 16;
+    private static final int DIRECT_IO_ALLOW_MMAP = 1 << (36 - 32);
     private static final int PASSTHROUGH = 1 << (37 - 32);
     private static final int REQUEST_TIMEOUT = 1 << (42 - 32);
+    private static final int HAS_SYNCFS = 1 << (44 - 32);
 
     private Negotiation() {}
 
@@ -60,7 +62,11 @@ final class Negotiation {
     /** Answers the flags above bit 31 and the fields that belong to them. */
     private static void extended(Exchange x, MountState served, long at) {
         int offered = x.request.intAt(FLAGS_2);
-        int taken = 0;
+        int taken = offered & HAS_SYNCFS;
+        if ((offered & DIRECT_IO_ALLOW_MMAP) != 0 && !served.options.writeback()) {
+            taken |= DIRECT_IO_ALLOW_MMAP;
+            served.cacheModes.enable();
+        }
         if ((offered & PASSTHROUGH) != 0 && !served.options.writeback()) {
             taken |= PASSTHROUGH;
             Memory.putInt(at + 36, 1); // max_stack_depth: what is below us is not stacked.

@@ -23,6 +23,8 @@ public final class OpenFlags {
     /** O_SYNC, with O_DSYNC in it. */
     public static final int SYNC = 0x101000;
 
+    public static final int DATA_SYNC = 0x1000;
+
     public static final int PATH = 0x200000;
     public static final int TEMPORARY = 0x400000 | DIRECTORY;
 

@@ -58,7 +58,9 @@ class ProtocolTest {
     @Test
     void takes_passthrough_and_a_last_resort_where_the_kernel_has_them() {
         Answered answer = kernel.ask(FuseOpcode.INIT, 0, body(7, 45, 131072, -1, -1, new byte[44]));
-        assertThat(answer.intAt(32)).isEqualTo(1 << 5 | 1 << 10);
+        assertThat(answer.intAt(32))
+                .as("DIRECT_IO_ALLOW_MMAP, PASSTHROUGH, REQUEST_TIMEOUT, HAS_SYNCFS")
+                .isEqualTo(1 << 4 | 1 << 5 | 1 << 10 | 1 << 12);
         assertThat(answer.intAt(36)).as("max_stack_depth").isEqualTo(1);
         assertThat(answer.intAt(40) & 0xffff).as("request_timeout").isEqualTo(600);
         Answered old =

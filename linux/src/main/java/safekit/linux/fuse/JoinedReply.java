@@ -1,0 +1,38 @@
+package safekit.linux.fuse;
+
+/**
+ * The reply to a write that includes a sync. The sink releases it once for each of the two changes,
+ * in any order, and it is sent at the second time. Thread-safe.
+ */
+final class JoinedReply implements Reply {
+    private final Reply reply;
+    private int missing = 2;
+    private int firstError;
+
+    JoinedReply(Reply reply) {
+        this.reply = reply;
+    }
+
+    /** Makes the request fail with this errno when it is answered; 0 changes nothing. */
+    synchronized void note(int errno) {
+        firstError = firstError == 0 ? errno : firstError;
+    }
+
+    @Override
+    public synchronized void send() {
+        if (--missing > 0) {
+            return;
+        }
+        if (firstError == 0) {
+            reply.send();
+        } else {
+            reply.fail(firstError);
+        }
+    }
+
+    @Override
+    public synchronized void fail(int errno) {
+        note(errno);
+        send();
+    }
+}

@@ -1,0 +1,119 @@
+package safekit.linux.fuse;
+
+import java.util.concurrent.locks.ReentrantLock;
+import safekit.linux.file.InodeId;
+import safekit.linux.file.LowerFile;
+import safekit.linux.sys.Errno;
+import safekit.linux.sys.Files;
+import safekit.linux.sys.Memory;
+import safekit.linux.sys.OpenFlags;
+
+/** Serves writes and syncs. Results as in {@link Dispatch}. */
+final class WriteRequests {
+    private static final int WRITE_HEADER = 40;
+    private static final int WRITE_ANSWER = 8;
+    private static final int WRITE_OF_CACHE = 1;
+    private static final int WRITE_KILLS_PRIVILEGES = 4;
+    private static final int DATA_ONLY = 1;
+
+    private final MountState served;
+    private final FileRequests files;
+
+    WriteRequests(MountState served, FileRequests files) {
+        this.served = served;
+        this.files = files;
+    }
+
+    int write(Exchange x) {
+        int descriptor = served.openFiles.of(x.request.longAt(0));
+        int size = x.request.intAt(16);
+        int flags = x.request.intAt(20);
+        int syncFlags = x.request.intAt(32) & OpenFlags.SYNC;
+        long data = x.request.at(WRITE_HEADER, size);
+        long inode = served.inode(x.request.node());
+        long generation = served.generation(x.request.node());
+        JoinedReply joined;
+        ReentrantLock lock = served.locks.file(inode);
+        lock.lock();
+        try {
+            int refused =
+                    (flags & WRITE_KILLS_PRIVILEGES) == 0
+                            ? 0
+                            : files.clearPrivileges(x, new InodeId(inode, generation), descriptor);
+            if (refused == 0) {
+                x.beginData(Change.Kind.WRITE, inode, generation);
+                x.change.offset = x.request.longAt(8);
+                x.change.length = size;
+                x.change.data = x.writtenBytes(data, size);
+                refused = x.before();
+            }
+            if (refused != 0) {
+                return -refused;
+            }
+            long count = writeBelow(x, descriptor, data);
+            // After a short write the application learns how much, and the sink that it failed.
+            int errno = count < 0 ? (int) -count : count < size ? Errno.ENOSPC : 0;
+            // The kernel follows an O_DSYNC write with an fsync, unless the file is uncached.
+            if (count < 0 || syncFlags == 0 || !served.cacheModes.uncached(inode)) {
+                return x.commit(errno, count < 0 ? (int) count : WRITE_ANSWER);
+            }
+            joined = new JoinedReply(x.prepare(WRITE_ANSWER));
+            x.commit(errno, joined);
+        } finally {
+            lock.unlock();
+        }
+        return syncWritten(x, descriptor, syncFlags == OpenFlags.DATA_SYNC, joined);
+    }
+
+    /** Writes, and puts the count into the answer. Returns the count or a negated errno. */
+    private static long writeBelow(Exchange x, int descriptor, long data) {
+        long size = x.change.length;
+        x.beginAllocation(size);
+        long count = LowerFile.write(descriptor, data, size, x.change.offset);
+        x.endAllocation();
+        // Nobody asks for the times here: since Linux 6.13 a time that was looked at makes the next
+        // write change the inode, and each fsync then waits for a commit of the journal.
+        Memory.putInt(x.answer.body(), (int) count);
+        Memory.putInt(x.answer.body() + 4, 0);
+        // The kernel looks only at the error when it writes its pages back.
+        boolean cached = (x.request.intAt(20) & WRITE_OF_CACHE) != 0;
+        return cached && count >= 0 && count < size ? -Errno.ENOSPC : count;
+    }
+
+    private static int syncWritten(
+            Exchange x, int descriptor, boolean dataOnly, JoinedReply reply) {
+        int refused = beginSync(x, x.change.inode, x.change.generation, dataOnly);
+        if (refused != 0) {
+            reply.fail(refused);
+            return Exchange.ANSWERED;
+        }
+        int errno = -syncBelow(descriptor, dataOnly);
+        reply.note(errno);
+        return x.commit(errno, reply);
+    }
+
+    /** Syncs the file without its lock: what was answered before is in the file already. */
+    int sync(Exchange x) {
+        int descriptor = served.openFiles.of(x.request.longAt(0));
+        boolean dataOnly = (x.request.intAt(8) & DATA_ONLY) != 0;
+        long node = x.request.node();
+        int refused = beginSync(x, served.inode(node), served.generation(node), dataOnly);
+        return refused == 0 ? x.commit(syncBelow(descriptor, dataOnly)) : -refused;
+    }
+
+    int syncTree(Exchange x) {
+        InodeId root = served.tree.root();
+        int refused = beginSync(x, root.inode(), root.generation(), false);
+        return refused == 0 ? x.commit(served.tree.sync()) : -refused;
+    }
+
+    private static int beginSync(Exchange x, long inode, long generation, boolean dataOnly) {
+        x.beginData(Change.Kind.SYNC, inode, generation);
+        x.change.flags = dataOnly ? DATA_ONLY : 0;
+        return x.before();
+    }
+
+    private static int syncBelow(int descriptor, boolean dataOnly) {
+        return dataOnly ? Files.syncData(descriptor) : Files.sync(descriptor);
+    }
+}
