@@ -3376,12 +3376,17 @@ paths:
                 services:
                   type: string
                   description: The systemd services of the application
+                commit:
+                  type: string
+                  description: 'Write: every change waits for the secondary; sync: only fsync does, which is faster, but a failover can lose unsynced changes. By default the template''s mode'
                 source:
                   type: string
                   description: The node whose data is kept; by default this one, unless only the other has files
                 dryRun:
                   type: boolean
                   description: Check only, and change nothing
+                terminal:
+                  type: boolean
               additionalProperties: false
             example: {}
       responses:
@@ -3484,6 +3489,11 @@ paths:
       - name: services
         in: query
         description: The systemd services of the application
+        schema:
+          type: string
+      - name: commit
+        in: query
+        description: 'Write: every change waits for the secondary; sync: only fsync does, which is faster, but a failover can lose unsynced changes. By default the template''s mode'
         schema:
           type: string
       - name: source

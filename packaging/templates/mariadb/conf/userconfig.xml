@@ -28,7 +28,9 @@
         </interface>
       </interface_list>
     </vip>
-    <rfs>
+    <!-- With commit="sync", only fsync waits for the secondary. InnoDB syncs each transaction, so a
+         failover loses none that was committed. Remove the attribute if you use MyISAM tables. -->
+    <rfs commit="sync">
       <replicated dir="%DIRECTORY%">
         <!-- Temporary tables: made anew at each start. -->
         <notreplicated path="ibtmp1"/>

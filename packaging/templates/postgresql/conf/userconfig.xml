@@ -25,7 +25,9 @@
         </interface>
       </interface_list>
     </vip>
-    <rfs>
+    <!-- With commit="sync", only fsync waits for the secondary. PostgreSQL syncs each transaction,
+         so a failover loses none that was committed. Keep synchronous_commit = on. -->
+    <rfs commit="sync">
       <replicated dir="%DIRECTORY%">
         <!-- Files of queries that run: nobody needs them after a failover. -->
         <notreplicated regexpath="(^|/)pgsql_tmp"/>

@@ -32,13 +32,15 @@ final class Questions {
     private final BufferedReader input =
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     private final SequencedMap<String, String> answers = new LinkedHashMap<>();
+    private final boolean terminal =
+            Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
 
     Questions(Path socket) {
         this.socket = socket;
     }
 
     int ask(Request request) throws IOException, Client.NotRunning, InterruptedException {
-        if (Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent()) {
+        if (terminal) {
             System.out.println("To correct the previous answer, type " + BACK);
         }
         int code = dialog(request, false);
@@ -69,6 +71,7 @@ final class Questions {
             String typed = "typed=" + String.join(",", answers.keySet());
             var step = new ArrayList<>(List.of("check=on", "asked=" + asked, typed));
             step.addAll(made ? List.of("made=on") : List.of());
+            step.addAll(terminal ? List.of("terminal=on") : List.of());
             int code = new Client(socket).ask(with(request, step), said);
             String text = said.toString(StandardCharsets.UTF_8);
             if (code != InitOutcome.ASKS) {

@@ -55,6 +55,11 @@ public final class InitOperations {
             Parameter.text("services")
                     .asOption("--services", "service,service")
                     .described("the systemd services of the application");
+    public static final Parameter<String> COMMIT =
+            Parameter.text("commit")
+                    .asOption("--commit", "mode")
+                    .described(
+                            "write: every change waits for the secondary; sync: only fsync does, which is faster, but a failover can lose unsynced changes. By default the template's mode");
     public static final Parameter<String> SOURCE =
             Parameter.text("source")
                     .asOption("--source", "node")
@@ -78,6 +83,9 @@ public final class InitOperations {
     /** The dialog will ask for the source node after the module has been created. */
     public static final Parameter<Boolean> DIALOG = Parameter.flag("dialog");
 
+    /** The dialog runs on a terminal, so it also asks the optional questions. */
+    public static final Parameter<Boolean> TERMINAL = Parameter.flag("terminal");
+
     /** In the dialog, the module exists now. */
     public static final Parameter<Boolean> CREATED = Parameter.flag("made");
 
@@ -87,7 +95,7 @@ public final class InitOperations {
     public static final Parameter<Boolean> MAY_BE_MISSING = Parameter.flag("makes");
 
     private static final Parameter<?>[] ANSWERS = {
-        MODULE, FILE, TEMPLATE, NODE, CODE, PEER, IP, DIRECTORIES, SERVICES, SOURCE
+        MODULE, FILE, TEMPLATE, NODE, CODE, PEER, IP, DIRECTORIES, SERVICES, COMMIT, SOURCE
     };
 
     /** With {@link Common#DRY_RUN} it is one step of the command line's dialog. */
@@ -97,7 +105,15 @@ public final class InitOperations {
                     .description(
                             "It asks for whatever is not given as an option and checks each answer on all nodes. It replaces nothing and starts nothing; at the end it prints the commands that start the module.")
                     .with(ANSWERS)
-                    .with(YES, Common.DRY_RUN, CONFIRMATION, ASKED, TYPED, DIALOG, CREATED)
+                    .with(
+                            YES,
+                            Common.DRY_RUN,
+                            CONFIRMATION,
+                            ASKED,
+                            TYPED,
+                            DIALOG,
+                            TERMINAL,
+                            CREATED)
                     .is(Trait.EVERYDAY, Trait.THIS_NODE_ONLY, Trait.USES_ENVIRONMENT)
                     .example("safekit init", "create a mirror by answering questions")
                     .example(

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import safekit.core.bytes.Mismatch;
+import safekit.core.config.module.replication.Rfs;
 import safekit.core.farm.MemberTable;
 
 /**
@@ -131,14 +132,18 @@ public final class Differences {
             // An older version does not tell its settings.
             List<Said> telling =
                     all.stream().filter(each -> !each.module().shared().isEmpty()).toList();
+            boolean isCommit = setting.equals(SharedSettings.COMMIT);
+            String absent = isCommit ? Rfs.Commit.WRITE.word() : "none";
             List<Group> groups =
-                    groups(telling, each -> each.module().shared().getOrDefault(setting, "none"));
+                    groups(telling, each -> each.module().shared().getOrDefault(setting, absent));
             if (groups.size() < 2) {
                 continue;
             }
             if (setting.equals(SharedSettings.KEY)) {
                 String sentence = Mismatch.ofModuleKeys(name, values(groups));
                 add(name, Difference.Kind.KEY, groups, sentence, keyAdvice(name, groups));
+            } else if (isCommit && groups(telling, each -> each.module().signature()).size() == 1) {
+                addIgnoredCommit(name, all, groups);
             } else {
                 String sentence =
                         "The module %s has different %s: %s"
@@ -146,6 +151,28 @@ public final class Differences {
                 addExport(name, Difference.Kind.SETTING, all, groups, sentence);
             }
         }
+    }
+
+    /** The files are the same everywhere, but an older version has applied them on some node. */
+    private void addIgnoredCommit(String name, List<Said> all, List<Group> groups) {
+        boolean firstSyncs = groups.getFirst().value().equals(Rfs.Commit.SYNC.word());
+        String source = groups.get(firstSyncs ? 0 : 1).names().getFirst();
+        String older = String.join(", ", groups.get(firstSyncs ? 1 : 0).names());
+        String sentence =
+                "The module %s has commit=\"sync\", but %s ignores it and uses commit=\"write\""
+                        .formatted(name, older);
+        String advice =
+                ("An older SafeKit version applied the configuration there. Upgrade %s if you have"
+                                + " not done so yet, then run on %s")
+                        .formatted(older, source);
+        found.add(
+                new Difference(
+                        name,
+                        Difference.Kind.SETTING,
+                        List.of(source),
+                        sentence,
+                        advice,
+                        exportCommand(name, all)));
     }
 
     /**
@@ -209,8 +236,6 @@ public final class Differences {
 
     /**
      * Adds a difference that is repaired by exporting the module from a node of the first group.
-     * The command lists the module's nodes, because "*" is refused for a mirror in a larger
-     * cluster.
      */
     private void addExport(
             String name,
@@ -219,10 +244,15 @@ public final class Differences {
             List<Group> groups,
             String sentence) {
         String source = groups.getFirst().names().getFirst();
-        String nodes = all.stream().map(Said::node).sorted().collect(Collectors.joining(","));
         String advice =
                 "To give all nodes the configuration of %1$s, run on %1$s".formatted(source);
-        String command = "safekit -H %s -E %s".formatted(nodes, name);
+        String command = exportCommand(name, all);
         found.add(new Difference(name, kind, List.of(source), sentence, advice, command));
+    }
+
+    /** Lists the module's nodes, because "*" is refused for a mirror in a larger cluster. */
+    private static String exportCommand(String name, List<Said> all) {
+        String nodes = all.stream().map(Said::node).sorted().collect(Collectors.joining(","));
+        return "safekit -H %s -E %s".formatted(nodes, name);
     }
 }

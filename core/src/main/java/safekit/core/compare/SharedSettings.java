@@ -12,6 +12,7 @@ import safekit.core.config.module.address.Group;
 import safekit.core.config.module.address.VirtualIp;
 import safekit.core.config.module.network.Farm;
 import safekit.core.config.module.network.Heart;
+import safekit.core.config.module.replication.Rfs;
 
 /**
  * The settings that a module must have alike on all its nodes, as short texts that people can read.
@@ -24,6 +25,12 @@ public final class SharedSettings {
     public static final String KEY = "key";
 
     static final String NO_KEY = "no key of its own";
+
+    /**
+     * Reported only for {@code commit="sync"}, so that a node of an older version agrees with one
+     * that has the default. Such a node ignores the attribute, so equal files are not enough.
+     */
+    static final String COMMIT = "commit modes";
 
     /** The longest value in bytes. A longer text is cut and ends with a checksum of the rest. */
     public static final int VALUE_MAX = 200;
@@ -45,6 +52,9 @@ public final class SharedSettings {
         if (heart != null) {
             settings.put("heartbeats", heartbeats(heart));
             settings.put("replicated directories", directories(config));
+        }
+        if (config.replication().commit() == Rfs.Commit.SYNC) {
+            settings.put(COMMIT, Rfs.Commit.SYNC.word());
         }
         Farm farm = config.farm();
         if (farm != null) {

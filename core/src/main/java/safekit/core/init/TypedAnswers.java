@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.HostAddress;
+import safekit.core.config.module.replication.Rfs;
 
 /** Reads the answers to {@code safekit init} in the forms in which people type them. */
 public final class TypedAnswers {
@@ -37,6 +38,11 @@ public final class TypedAnswers {
                         && parts[1].matches("[0-9]{1,3}")
                         && Integer.parseInt(parts[1]) <= literal.bits();
         return prefix ? address : null;
+    }
+
+    /** A commit mode in upper or lower case; null for anything else. */
+    public static Rfs.@Nullable Commit commit(String answer) {
+        return Rfs.Commit.of(unquoted(answer).toLowerCase(Locale.ROOT));
     }
 
     /** Service names, separated by commas, semicolons or spaces. */

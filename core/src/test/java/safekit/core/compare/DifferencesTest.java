@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import safekit.core.config.module.ModuleReader;
 import safekit.core.config.module.service.Mode;
 import safekit.core.farm.MemberTable;
 
@@ -34,6 +35,39 @@ class DifferencesTest {
         assertThat(texts(node("node1", web(1, 5, PLAIN)), node("node2", web(1, 9, PLAIN))))
                 .isEmpty();
         assertThat(texts(node("node1", web(1, 5, PLAIN)), node("node2"))).isEmpty();
+    }
+
+    private static Map<String, String> withRfs(String attributes) {
+        String xml =
+                """
+                <safe><service mode="mirror"><heart><heartbeat name="default"/></heart>
+                <rfs %s><replicated dir="/data"/></rfs></service></safe>
+                """
+                        .formatted(attributes);
+        return SharedSettings.of(ModuleReader.read("userconfig.xml", xml, Map.of()).usable(), null);
+    }
+
+    @Test
+    void the_default_commit_mode_is_not_reported_so_older_versions_agree_with_it() {
+        assertThat(withRfs("commit='write'"))
+                .containsOnlyKeys("key", "heartbeats", "replicated directories");
+    }
+
+    @Test
+    void a_node_that_ignores_the_commit_mode_of_the_same_files_is_named() {
+        MemberTable.Module sync = web(1, 5, withRfs("commit='sync'"));
+        var older = new MemberTable.Module("web", Mode.MIRROR, 1, 6, sync.signature(), withRfs(""));
+        assertThat(texts(node("node1", sync), node("node2", older)))
+                .containsExactly(
+                        "The module web has commit=\"sync\", but node2 ignores it and uses"
+                                + " commit=\"write\". An older SafeKit version applied the"
+                                + " configuration there. Upgrade node2 if you have not done so yet,"
+                                + " then run on node1: safekit -H node1,node2 -E web");
+        assertThat(texts(node("node1", sync), node("node2", web(1, 6, withRfs("")))))
+                .singleElement()
+                .asString()
+                .startsWith(
+                        "The module web has different commit modes: node2 has write; node1 has sync.");
     }
 
     @Test

@@ -154,8 +154,12 @@ class FirstStepsTest {
             answers.append(replaced(each.substring(colon))).append('\n');
             questions.add(each.substring(0, colon));
         }
-        Outcome done = run(node, "printf '" + answers + "' | " + line).orThrow();
-        assertThat(done.out()).startsWith(questions.getFirst()).containsSubsequence(questions);
+        // script(1) provides a terminal, without which init skips its optional questions.
+        String onTerminal = "script -qe -E never -c '%s/%s' /dev/null".formatted(node.safe(), line);
+        Outcome done = run(node, "printf '" + answers + "' | " + onTerminal).orThrow();
+        assertThat(done.out())
+                .contains("type <\r\n" + questions.getFirst())
+                .containsSubsequence(questions);
         assertThat(done.out().split(Pattern.quote(questions.getLast()), -1)).hasSize(2);
     }
 

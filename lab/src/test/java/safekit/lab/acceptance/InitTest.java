@@ -133,12 +133,17 @@ class InitTest {
             Services.install(node2, "127.0.0.1", List.of(80), List.of());
             String[] third = {"--ip", free, "--services", "service1", "--source", "node3"};
             refused(servers, init(node1, third), "the source is node1 or node2, not 'node3'");
-            String[] second = {"--ip", free, "--services", "service1", "--source", "node2"};
+            String[] sloppy = {"--ip", free, "--services", "service1", "--commit", "on"};
+            refused(servers, init(node1, sloppy), "the commit mode is write or sync, not 'on'");
+            String[] second = {
+                "--ip", free, "--services", "service1", "--source", "node2", "--commit", "Sync"
+            };
             assertThat(init(node1, second).orThrow().out())
                     .contains("    safekit -H node2 prim -m app\n    safekit second -m app\n");
             String file = "safekit/modules/app/conf/userconfig.xml";
             String made = node1.sh("cat " + file).out();
             assertThat(made).contains("<!-- ", "value=\"" + free + "\"", "value=\"service1\"");
+            assertThat(made).contains("<rfs commit=\"sync\">");
             assertThat(node2.sh("cat " + file).out()).isEqualTo(made);
             Outcome again = init(node1, "--ip", free, "--services", "");
             assertThat(again.exit()).isEqualTo(1);

@@ -1,8 +1,11 @@
 package safekit.core.config.module;
 
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import safekit.core.config.module.replication.Rfs;
 
 /**
  * The userconfig.xml of a delivered module, into which the answers of an administrator are written.
@@ -11,6 +14,9 @@ import java.util.regex.Pattern;
 public final class FilledTemplate {
     private static final Pattern HEART = Pattern.compile("(?s)( *)<heart>.*?</heart>");
     private static final Pattern RFS_END = Pattern.compile("( *)</rfs>");
+    private static final Pattern COMMENT_OR_RFS =
+            Pattern.compile("(?s)<!--.*?-->|<rfs(\\s[^>]*|)>");
+    private static final Pattern COMMIT = Pattern.compile("\\s+commit\\s*=\\s*([\"'])(.*?)\\1");
 
     private FilledTemplate() {}
 
@@ -50,6 +56,40 @@ public final class FilledTemplate {
                                                     end.group(1) + element + end.group()));
         }
         return text;
+    }
+
+    /** The commit mode of the template; null if it replicates nothing. */
+    public static Rfs.@Nullable Commit commit(String xml) {
+        MatchResult rfs = rfsTag(xml);
+        if (rfs == null) {
+            return null;
+        }
+        Matcher attribute = COMMIT.matcher(rfs.group(1));
+        boolean sync =
+                attribute.find() && attribute.group(2).strip().equals(Rfs.Commit.SYNC.word());
+        return sync ? Rfs.Commit.SYNC : Rfs.Commit.WRITE;
+    }
+
+    /** Sets the commit mode. The default is omitted: earlier releases do not know the attribute. */
+    public static String withCommit(String xml, Rfs.Commit commit) {
+        MatchResult rfs = rfsTag(xml);
+        if (rfs == null) {
+            return xml;
+        }
+        return xml.substring(0, rfs.start(1))
+                + (commit == Rfs.Commit.WRITE ? "" : " commit=\"" + commit.word() + "\"")
+                + COMMIT.matcher(rfs.group(1)).replaceFirst("")
+                + xml.substring(rfs.end(1));
+    }
+
+    /** The start tag of {@code <rfs>} outside of comments, with its attributes as group 1. */
+    private static @Nullable MatchResult rfsTag(String xml) {
+        return COMMENT_OR_RFS
+                .matcher(xml)
+                .results()
+                .filter(found -> found.group(1) != null)
+                .findFirst()
+                .orElse(null);
     }
 
     /** Sends the heartbeats of a mirror through each of these lans, the data through the last. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import safekit.core.config.module.replication.Rfs;
 
 /** The answers are written into the delivered module, which stays readable. */
 class FilledTemplateTest {
@@ -35,6 +36,26 @@ class FilledTemplateTest {
         String after = FilledTemplate.with(before, "DIRECTORY", "/data/$1 <&\">");
         assertThat(read(after).directories().getFirst().directory()).isEqualTo("/data/$1 <&\">");
         assertThat(after.replaceFirst("/data/.*&quot;>", "/repdir")).isEqualTo(before);
+    }
+
+    @Test
+    void the_commit_mode_is_written_only_for_sync() throws IOException {
+        String before = delivered();
+        assertThat(FilledTemplate.commit(before)).isEqualTo(Rfs.Commit.WRITE);
+        String sync = FilledTemplate.withCommit(before, Rfs.Commit.SYNC);
+        assertThat(read(sync).replication().commit()).isEqualTo(Rfs.Commit.SYNC);
+        assertThat(FilledTemplate.commit(sync)).isEqualTo(Rfs.Commit.SYNC);
+        assertThat(FilledTemplate.withCommit(sync, Rfs.Commit.SYNC)).isEqualTo(sync);
+        assertThat(FilledTemplate.withCommit(sync, Rfs.Commit.WRITE)).isEqualTo(before);
+    }
+
+    @Test
+    void the_commit_mode_leaves_comments_and_other_attributes_alone() {
+        String comment = "<!-- <rfs commit=\"sync\"> -->";
+        assertThat(FilledTemplate.commit(comment)).isNull();
+        String xml = comment + "<rfs reicommit='1'\n commit = 'sync' acl='on'>";
+        assertThat(FilledTemplate.withCommit(xml, Rfs.Commit.WRITE))
+                .isEqualTo(comment + "<rfs reicommit='1' acl='on'>");
     }
 
     @Test

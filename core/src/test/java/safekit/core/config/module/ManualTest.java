@@ -262,6 +262,7 @@ class ManualTest {
                                 "module@ident",
                                 "*name*_*address*"));
         // The complete configuration has a <proc> for each of these services.
+        derived.put("rfs@commit", config.replication().commit().word());
         derived.put(
                 "services@action", requireNonNull(config.errd()).processes().getLast().action());
         return derived;

@@ -158,6 +158,9 @@ public record FirstModule(
         if (FilledTemplate.has(xml, "DIRECTORY")) {
             text = FilledTemplate.withDirectories(text, answers.directories());
         }
+        if (answers.given().containsKey(InitAnswers.COMMIT)) {
+            text = FilledTemplate.withCommit(text, answers.commit());
+        }
         List<String> lans =
                 cluster.config().lans().stream()
                         .filter(lan -> nodes.stream().allMatch(node -> lan.node(node) != null))

@@ -18,6 +18,7 @@ import safekit.api.init.Question;
 import safekit.core.config.HostAddress;
 import safekit.core.config.IpAddress;
 import safekit.core.config.module.FilledTemplate;
+import safekit.core.config.module.replication.Rfs;
 import safekit.core.init.TypedAnswers;
 import safekit.core.local.LocalMessage.Request;
 import safekit.node.admin.link.InvitedNode;
@@ -47,6 +48,9 @@ public record InitAnswers(
 
     /** The questions that determine on which nodes the later answers are checked. */
     private static final Set<String> SELECT_NODES = Set.of("node", "code", "peer");
+
+    /** The only optional question. Without an answer, the template's mode stays. */
+    static final String COMMIT = "commit";
 
     /** An answer does not fit. It need not be the one that was being checked. */
     static final class Wrong extends Exception {
@@ -103,16 +107,33 @@ public record InitAnswers(
         if (FilledTemplate.has(xml, "SERVICES")) {
             questions.add(new Question("services", "systemd services of the application", ""));
         }
+        Rfs.Commit commit = FilledTemplate.commit(xml);
+        if (commit != null) {
+            String text =
+                    "Wait for the secondary at each write, or only at each sync (for databases)";
+            questions.add(new Question(COMMIT, text, commit.word()));
+        }
         return questions;
     }
 
+    /** The required questions that have no answer yet. */
     List<Question> unanswered() throws CommandFailed {
+        return unansweredWithOptional().stream()
+                .filter(each -> !each.key().equals(COMMIT))
+                .toList();
+    }
+
+    List<Question> unansweredWithOptional() throws CommandFailed {
         return questions().stream().filter(each -> !given.containsKey(each.key())).toList();
     }
 
     /** The keys of the answers that have to be checked. */
     List<String> keys() throws CommandFailed {
         var keys = new ArrayList<>(questions().stream().map(Question::key).toList());
+        keys.remove(COMMIT);
+        if (given.containsKey(COMMIT)) {
+            keys.add(COMMIT);
+        }
         if (mirror() && given.containsKey("source")) {
             keys.add("source");
         }
@@ -148,6 +169,20 @@ public record InitAnswers(
 
     String services() {
         return String.join(", ", TypedAnswers.services(text("services")));
+    }
+
+    Rfs.Commit commit() throws CommandFailed {
+        if (FilledTemplate.commit(xml) == null) {
+            throw new CommandFailed(
+                    Code.INVALID_ARGUMENT, "this template replicates no directory: omit --commit");
+        }
+        Rfs.Commit commit = TypedAnswers.commit(text(COMMIT));
+        if (commit == null) {
+            throw new CommandFailed(
+                    Code.INVALID_ARGUMENT,
+                    "the commit mode is write or sync, not '%s'".formatted(text(COMMIT)));
+        }
+        return commit;
     }
 
     /**
@@ -214,6 +249,7 @@ public record InitAnswers(
                 case "ip" -> checkOnAllNodes(InitOperations.IP, address(key).toString());
                 case "services" -> checkOnAllNodes(InitOperations.SERVICES, services());
                 case "directory" -> checkDirectories();
+                case COMMIT -> commit();
                 case "source" -> checkSource();
                 default -> throw new IllegalArgumentException("init has no question " + key);
             }

@@ -26,7 +26,11 @@ public record InitDialog(InitAnswers answers, Call call) {
         if (asked.equals(CONFIRMATION)) {
             return confirmation(call.text(InitOperations.CONFIRMATION));
         }
-        List<Question> unanswered = answers.unanswered();
+        // A script that pipes its answers in may not expect the optional questions.
+        List<Question> unanswered =
+                call.has(InitOperations.TERMINAL)
+                        ? answers.unansweredWithOptional()
+                        : answers.unanswered();
         boolean confirmed = call.has(InitOperations.CONFIRMATION);
         List<String> typed = List.of(call.text(InitOperations.TYPED).split(",", -1));
         try {

@@ -60,6 +60,16 @@ public record Rfs(
             this.word = word;
         }
 
+        /** The mode with this name; null if there is none. */
+        public static @Nullable Commit of(String word) {
+            for (Commit each : values()) {
+                if (each.word.equals(word)) {
+                    return each;
+                }
+            }
+            return null;
+        }
+
         @Override
         public String word() {
             return word;

@@ -15,7 +15,7 @@ public final class RfsXml {
 
     public static XmlElement rfs(Rfs rfs) {
         boolean defaultSuffix = rfs.mountOverSuffix().equals(RfsReader.DEFAULT_SUFFIX);
-        // Earlier releases read this text too, and refuse an attribute that they do not know.
+        // Omit the default: earlier releases do not know this attribute.
         boolean defaultCommit = rfs.commit() == Rfs.Commit.WRITE;
         XmlBuilder builder =
                 new XmlBuilder("rfs", rfs.source())
