@@ -10,13 +10,19 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import safekit.core.generation.Meeting;
+import safekit.core.mirror.Event;
+import safekit.core.replication.CommitWindow;
 
 /**
  * Everything that an application can do, at random, in the mount and in a plain directory, by
  * several programs at once: the same results, and at checkpoints the same trees: mount, plain
  * directory, the directory below the mount and the secondary's. In between the secondary dies, the
- * primary dies in the middle of calls, or the secondary takes over: what was answered is there, and
- * a call that was not answered was made or not.
+ * primary dies in the middle of calls, the secondary takes over, or the two swap: what was answered
+ * is there, and a call that was not answered was made or not.
+ *
+ * <p>Between two comparisons the primary has {@code commit="write"}, or {@code commit="sync"} with
+ * the product's window or a tiny one. With "sync" a takeover follows a drain, as in a planned stop,
+ * because otherwise answered changes may be lost: the simulator checks which.
  *
  * <p>{@code -Dfsx.operations} says how many operations (20,000; make soak: 1,000,000), {@code
  * -Dfsx.seed} repeats a run: what is done, and between which operations which fault comes; at which
@@ -30,8 +36,16 @@ class DifferentialTest {
 
     private static final int OPERATIONS = Integer.getInteger("fsx.operations", 20_000);
 
+    private static final List<CommitWindow> WINDOWS =
+            List.of(
+                    CommitWindow.WRITE,
+                    CommitWindow.SYNC,
+                    CommitWindow.WRITE,
+                    new CommitWindow(32 << 10, 1_000_000));
+
     private final long seed = Long.getLong("fsx.seed", System.nanoTime() % 1_000_000);
     private final Random random = new Random(seed);
+    private CommitWindow window = CommitWindow.WRITE;
 
     @Test
     void mount_plain_directory_lower_directory_and_secondary_are_the_same() throws Exception {
@@ -66,6 +80,8 @@ class DifferentialTest {
     }
 
     private void act(Pair pair, Testers testers, Path plain) throws IOException {
+        window = WINDOWS.get(random.nextInt(WINDOWS.size()));
+        pair.primary.commit(window);
         switch (random.nextInt(12)) {
             case 0, 1 -> {
                 testers.begin(CHUNK / WRITERS);
@@ -80,6 +96,10 @@ class DifferentialTest {
             }
             case 4, 5, 6 -> {
                 List<String> answers = crash(pair, testers);
+                if (window.answersEarly()) {
+                    pair.primary.replication.drain(1, pair.tuple(pair.primaryLogs));
+                    pair.primary.await(Event.Drained.class);
+                }
                 pair.takeOver();
                 goOn(pair, testers, plain, answers);
             }
@@ -93,8 +113,18 @@ class DifferentialTest {
                 pair.checkpoint();
                 var _ = testers.answers();
             }
+            case 9 -> swap(pair, testers, plain);
             default -> run(testers);
         }
+    }
+
+    private void swap(Pair pair, Testers testers, Path plain) throws IOException {
+        testers.run(CHUNK / WRITERS / 2);
+        testers.closeFiles();
+        pair.swap();
+        pair.primary.commit(window);
+        testers.at(pair.primary.directory, plain);
+        testers.run(CHUNK / WRITERS / 2);
     }
 
     /**
@@ -110,8 +140,9 @@ class DifferentialTest {
         return testers.answers();
     }
 
-    private static void goOn(Pair pair, Testers testers, Path plain, List<String> answers)
+    private void goOn(Pair pair, Testers testers, Path plain, List<String> answers)
             throws IOException {
+        pair.primary.commit(window);
         testers.at(pair.primary.directory, plain);
         testers.resume(answers);
         testers.begin(CHUNK / WRITERS / 2);

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -20,6 +21,7 @@ import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.generation.Tuple;
 import safekit.core.mirror.Beat;
+import safekit.core.mirror.Control;
 import safekit.core.mirror.Event;
 import safekit.core.mirror.Phase;
 import safekit.core.mirror.Verb;
@@ -54,6 +56,7 @@ final class Host implements AutoCloseable {
     final ReplicationEngine replication;
     private final Selection selection;
     private final long copyBytesPerSecond;
+    private volatile CountDownLatch stall = new CountDownLatch(0);
     private boolean onReceipt;
     private CommitWindow commit = CommitWindow.WRITE;
     final List<Event> events = new ArrayList<>();
@@ -190,6 +193,7 @@ final class Host implements AutoCloseable {
     }
 
     private void happened(Event event) {
+        CountDownLatch stalled = stall;
         synchronized (events) {
             events.add(event);
             events.notifyAll();
@@ -197,6 +201,19 @@ final class Host implements AutoCloseable {
         if (event instanceof Event.CheckpointHeld(long _, long session, long number)) {
             replication.confirm(session, number); // As the machine does once it is durable.
         }
+        if (event instanceof Event.ControlHeard heard && heard.control() instanceof Control.Pulse) {
+            try {
+                stalled.await();
+            } catch (InterruptedException closed) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** After the next pulse, this node reads nothing from its stream until the latch is open. */
+    CountDownLatch stallAtNextPulse() {
+        stall = new CountDownLatch(1);
+        return stall;
     }
 
     /** Mounts the directories over themselves: the application's way in. */

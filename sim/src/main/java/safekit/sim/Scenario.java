@@ -9,6 +9,7 @@ import safekit.core.mirror.Phase;
 import safekit.core.mirror.SafetyRule;
 import safekit.core.mirror.Settings.Preferred;
 import safekit.sim.chance.Draw;
+import safekit.sim.disk.DataRule;
 import safekit.sim.network.Network;
 
 /**
@@ -39,6 +40,12 @@ final class Scenario {
     /** A pair without replicated directories that does not obey these rules. */
     static Scenario withoutData(long seed, List<SafetyRule> removed) {
         var options = new SimulationOptions(true, removed, List.of(), false);
+        return new Scenario(seed, options, false, Preferred.ALONE);
+    }
+
+    /** A pair with {@code commit="sync"} whose replication does not obey these rules. */
+    static Scenario commitSync(long seed, List<DataRule> removed) {
+        var options = new SimulationOptions(true, List.of(), removed, true, Commit.SYNC);
         return new Scenario(seed, options, false, Preferred.ALONE);
     }
 
