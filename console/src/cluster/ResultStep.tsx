@@ -1,7 +1,8 @@
 import { Alert, Button, ExpandableSection, Flex, Stack } from '@patternfly/react-core';
 import { useTranslation } from 'react-i18next';
 import { useNavigate } from 'react-router';
-import { ErrorAlert } from '../ui/ErrorAlert';
+import { ErrorText } from '../ui/ErrorAlert';
+import { formatList } from '../ui/format';
 import { Output } from '../ui/Output';
 import type { Outcome } from './requests';
 
@@ -11,12 +12,18 @@ export function ResultStep({ outcomes, onBack }: { outcomes: Outcome[]; onBack: 
   const errors = [...new Set(outcomes.flatMap(({ error }) => error ?? []))];
   return (
     <Stack hasGutter>
-      {outcomes.map((outcome) => (
-        <NodeOutcome key={outcome.node} {...outcome} />
-      ))}
       {errors.map((error, index) => (
-        <ErrorAlert key={index} error={error} />
+        <Failure
+          key={index}
+          error={error}
+          outcomes={outcomes.filter((each) => each.error === error)}
+        />
       ))}
+      {outcomes
+        .filter(({ error }) => !error)
+        .map((outcome) => (
+          <NodeOutcome key={outcome.node} {...outcome} />
+        ))}
       <Flex gap={{ default: 'gapMd' }}>
         <Button variant={errors.length > 0 ? 'primary' : 'secondary'} onClick={onBack}>
           {t('wizard.back')}
@@ -32,16 +39,32 @@ export function ResultStep({ outcomes, onBack }: { outcomes: Outcome[]; onBack: 
   );
 }
 
+function outputOf(job: Outcome['job']): string {
+  return [...(job?.steps ?? []).map(({ text }) => text), job?.output ?? ''].join('\n').trim();
+}
+
+/** One error, with all the nodes for which it has prevented the change. */
+function Failure({ error, outcomes }: { error: Error; outcomes: Outcome[] }) {
+  const { t } = useTranslation('cluster');
+  const title = t('result.failed', { node: formatList(outcomes.map(({ node }) => node)) });
+  const output = outputOf(outcomes[0]?.job);
+  return (
+    <Alert variant="danger" isInline role="alert" component="h2" title={title}>
+      <ErrorText error={error} />
+      {output && <Output text={output} />}
+    </Alert>
+  );
+}
+
 function NodeOutcome({ node, kind, job }: Outcome) {
   const { t } = useTranslation(['cluster', 'common']);
-  const steps = job?.steps ?? [];
-  const output = [...steps.map(({ text }) => text), job?.output ?? ''].join('\n').trim();
+  const output = outputOf(job);
   // A join warns if no heartbeat arrives from the new node, for example because of a firewall.
-  const isDoubtful = kind === 'joined' && steps.at(-1)?.warning;
+  const isDoubtful = kind === 'joined' && job?.steps.at(-1)?.warning;
   const needsAttention = isDoubtful || kind === 'absent' || kind === 'unaware';
   return (
     <Alert
-      variant={kind === 'failed' ? 'danger' : needsAttention ? 'warning' : 'success'}
+      variant={needsAttention ? 'warning' : 'success'}
       isInline
       component="h2"
       title={t(`result.${kind}`, { node })}
@@ -49,7 +72,7 @@ function NodeOutcome({ node, kind, job }: Outcome) {
       {kind === 'unaware' && <p>{t('risk.unaware.advice', { node })}</p>}
       {kind === 'absent' && <p>{t('result.absentAdvice', { node })}</p>}
       {output &&
-        (isDoubtful || kind === 'failed' ? (
+        (isDoubtful ? (
           <Output text={output} />
         ) : (
           <ExpandableSection toggleText={t('common:output')}>

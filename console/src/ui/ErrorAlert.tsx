@@ -9,23 +9,51 @@ import { capitalized, sentence } from './text';
 /** Says what failed, why, and what to do. */
 export function ErrorAlert({ error, onRetry }: { error: Error; onRetry?: () => unknown }) {
   const { t } = useTranslation();
-  const title =
-    error instanceof ConnectionError ? t('noConnection') : sentence(capitalized(error.message));
   const retry = onRetry && (
     <AlertActionLink onClick={() => onRetry()}>{t('retry')}</AlertActionLink>
   );
   return (
-    <Alert variant="danger" isInline role="alert" component="p" title={title} actionLinks={retry}>
-      {error instanceof ApiError && (
-        <>
-          {error.problem.cause && <p>{sentence(capitalized(error.problem.cause))}</p>}
-          {error.problem.advice && (
-            <div>{withCommands(capitalized(error.problem.advice), error.problem.nextSteps)}</div>
-          )}
-          {error.diagnostics.length > 0 && <Output text={error.diagnostics.join('\n')} />}
-        </>
-      )}
+    <Alert
+      variant="danger"
+      isInline
+      role="alert"
+      component="p"
+      title={<Message error={error} />}
+      actionLinks={retry}
+    >
+      <Details error={error} />
     </Alert>
+  );
+}
+
+/** The same text, for an alert that has a title of its own. */
+export function ErrorText({ error }: { error: Error }) {
+  return (
+    <>
+      <p>
+        <Message error={error} />
+      </p>
+      <Details error={error} />
+    </>
+  );
+}
+
+function Message({ error }: { error: Error }) {
+  const { t } = useTranslation();
+  return error instanceof ConnectionError
+    ? t('noConnection')
+    : sentence(capitalized(error.message));
+}
+
+function Details({ error }: { error: Error }) {
+  if (!(error instanceof ApiError)) return null;
+  const { cause, advice, nextSteps } = error.problem;
+  return (
+    <>
+      {cause && <p>{sentence(capitalized(cause))}</p>}
+      {advice && <div>{withCommands(capitalized(advice), nextSteps)}</div>}
+      {error.diagnostics.length > 0 && <Output text={error.diagnostics.join('\n')} />}
+    </>
   );
 }
 
