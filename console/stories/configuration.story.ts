@@ -186,7 +186,7 @@ test('a module is created, downloaded, restored and replaced', async ({ page }) 
   await node1.write(xml, userconfig('third'));
   await moduleAction(page, 'db', 'Replace from a .safe file');
   await page.getByLabel('Module file').setInputFiles(first);
-  await page.getByLabel('Type db to confirm').fill('db');
+  await page.getByLabel('Type “db” to confirm').fill('db');
   await button(page, 'Replace on node1').click();
   await expect(page.getByRole('dialog')).toBeHidden();
   expect(await node1.sh(`cat ${xml}`)).toContain('first');

@@ -189,7 +189,7 @@ test('a split brain leaves a quarantine to inspect, acknowledge and purge', asyn
 
   await quarantine.getByRole('button', { name: 'Purge on node2' }).click();
   await expect(dialog.getByRole('button', { name: 'Purge on node2' })).toBeDisabled();
-  await dialog.getByLabel('Type notes to confirm').fill('notes');
+  await dialog.getByLabel('Type “notes” to confirm').fill('notes');
   await dialog.getByRole('button', { name: 'Purge on node2' }).click();
   await expect(page.getByText('node2 has no quarantine.')).toBeVisible();
   expect(await node2.safekit('quarantine', 'list', '-m', 'notes')).not.toContain('files');

@@ -155,7 +155,7 @@ test('a node with outdated data becomes primary only by force', async ({ page })
 
   const dialog = await choose(tile(page, node2), 'Start node2 as primary');
   await expect(dialog).toContainText('node1 has newer data than node2');
-  await dialog.getByLabel('Type notes to confirm').fill('notes');
+  await dialog.getByLabel('Type “notes” to confirm').fill('notes');
   await dialog.getByRole('button', { name: 'Start node2 as primary' }).click();
   await expect(dialog).toContainText('prim refused');
   await dialog.getByRole('button', { name: 'Cancel' }).click();
@@ -163,7 +163,7 @@ test('a node with outdated data becomes primary only by force', async ({ page })
   const force = 'Start node2 as primary, even with outdated data';
   await choose(tile(page, node2), force);
   await expect(dialog).toContainText('To keep that data, cancel and start node1 instead.');
-  await dialog.getByLabel('Type notes to confirm').fill('notes');
+  await dialog.getByLabel('Type “notes” to confirm').fill('notes');
   await confirm(page, force);
   await shows(page, node2, 'ALONE Ready');
   await run(page, node1, 'Start node1 as secondary');
@@ -255,7 +255,7 @@ test('a node that waits for its lost peer is started as primary', async ({ page 
   const dialog = page.getByRole('dialog');
   await expect(dialog).toContainText('Everything that was written on node2');
   await expect(dialog.getByRole('button', { name: 'Start node1 as primary' })).toBeDisabled();
-  await dialog.getByLabel('Type notes to confirm').fill('notes');
+  await dialog.getByLabel('Type “notes” to confirm').fill('notes');
   await confirm(page, 'Start node1 as primary');
   await shows(page, node1, 'ALONE Ready');
 });

@@ -229,7 +229,7 @@ test('a first start discards the files of the secondary on request', async ({ pa
   await dialog.getByRole('checkbox', { name: 'Discard the files of node2' }).check();
   await expect(dialog).toContainText('The files of node2 will be lost.');
   await expect(dialog.getByRole('button', { name: 'Start with node1' })).toBeDisabled();
-  await dialog.getByLabel('Type scratch to confirm').fill('scratch');
+  await dialog.getByLabel('Type “scratch” to confirm').fill('scratch');
   await confirm(page, 'Start with node1 as primary');
   await shows(page, node2, 'SECOND Ready', 'scratch');
   expect(await node2.sh(`ls ${directory}`)).toBe('from-node1');
@@ -245,7 +245,7 @@ test('a first start while a node is down keeps the files of that node', async ({
   await dialog.getByRole('radio', { name: 'node1' }).check();
   await expect(dialog).toContainText('Only node1 will start, and node2 may have the data');
   await review(page, 'wizard-first-start-alone');
-  await dialog.getByLabel('Type early to confirm').fill('early');
+  await dialog.getByLabel('Type “early” to confirm').fill('early');
   await confirm(page, 'Start with node1 as primary');
   await shows(page, node1, 'ALONE Ready', 'early');
 

@@ -13,7 +13,7 @@ import { useModules } from '../live/useModules';
 import { commandLine } from '../ui/Command';
 import { ConfirmDialog } from '../ui/ConfirmDialog';
 import { formatList } from '../ui/format';
-import { StateLabel } from '../ui/StateLabel';
+import { StateLabel, UnreachableLabel } from '../ui/StateLabel';
 import { type Action, commandsOf, expectedStates, stopsFirst } from './action';
 import { DrainPlan } from './DrainPlan';
 import { effectsOf } from './effects';
@@ -137,7 +137,7 @@ function States({ view }: { view: ModuleView }) {
     <ul className="sk-states">
       {view.nodes.map(({ node, state, isReachable }) => (
         <li key={node}>
-          {node} <StateLabel state={isReachable ? state : ''} />
+          {node} {isReachable ? <StateLabel state={state} /> : <UnreachableLabel />}
         </li>
       ))}
     </ul>

@@ -5,7 +5,7 @@ import { Link } from 'react-router';
 import type { Job } from '../api/jobs';
 import { JobProgress } from '../ui/JobProgress';
 import { sentence } from '../ui/text';
-import { type Announcement, dismiss, useAnnouncements } from './announcements';
+import { type Announcement, dismiss, forget, useAnnouncements } from './announcements';
 import { useJobReport } from './jobs';
 import { modulePath } from './offers';
 
@@ -30,6 +30,7 @@ function Toast({ job }: { job: Announcement }) {
     : (data?.job.state ?? (job.id === undefined ? 'SUCCEEDED' : 'RUNNING'));
   useEffect(() => {
     if (state !== 'SUCCEEDED') return;
+    forget(job);
     const timer = setTimeout(() => dismiss(job), SUCCESS_SHOWN_MS);
     return () => clearTimeout(timer);
   }, [state, job]);

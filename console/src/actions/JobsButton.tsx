@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useJobs } from './jobs';
 import { JobsDialog } from './JobsDialog';
+import './actions.css';
 
 /** Opens the jobs of all nodes, and counts those that are running. */
 export function JobsButton() {
@@ -15,11 +16,13 @@ export function JobsButton() {
     <>
       <Button
         variant="plain"
+        className="sk-jobs-button"
         aria-label={label}
         title={label}
         icon={
           <>
-            <TasksIcon /> {count > 0 && <Badge>{count}</Badge>}
+            <TasksIcon />
+            {count > 0 && <Badge>{count}</Badge>}
           </>
         }
         onClick={() => setOpen(true)}

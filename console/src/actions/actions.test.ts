@@ -50,6 +50,13 @@ describe('a dialog', () => {
     expect(effectsOf(on('node1', 'prim'), mirror(parted, parted)).data).toBe('peerFollows');
   });
 
+  test('mentions failover and replication only in the maintenance of a mirror', () => {
+    const farm = example('farm', 'UP Ready', 'UP Ready').view;
+    expect(effectsOf(on('', 'maintenanceOn'), pair).service).toBe('maintenanceOn');
+    expect(effectsOf(on('', 'maintenanceOn'), farm).service).toBe('monitoringOff');
+    expect(effectsOf(on('', 'maintenanceOff'), farm).service).toBe('monitoringOn');
+  });
+
   test('is not offered in a state that forbids the action', () => {
     expect(obstacleTo(on('node2', 'swap'), pair)).toBeUndefined();
     expect(obstacleTo(on('node1', 'swap'), pair)).toBe('notInSync');

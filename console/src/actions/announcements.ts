@@ -14,14 +14,22 @@ const announcements = store(JSON.parse(sessionStorage.getItem(KEY) ?? '[]') as A
 
 export const useAnnouncements = announcements.useValue;
 
+const forgotten = new WeakSet<Announcement>();
+
 function keep(all: Announcement[]) {
-  sessionStorage.setItem(KEY, JSON.stringify(all));
+  sessionStorage.setItem(KEY, JSON.stringify(all.filter((each) => !forgotten.has(each))));
   announcements.set(all);
 }
 
 export function announce(job: Announcement) {
   const isRepeated = ({ id, title }: Announcement) => id === job.id && title === job.title;
   keep([...announcements.get().filter((each) => !isRepeated(each)), job]);
+}
+
+/** Leaves an announcement on the screen, but does not repeat it after a reload. */
+export function forget(job: Announcement) {
+  forgotten.add(job);
+  keep(announcements.get());
 }
 
 export function dismiss(job: Announcement) {

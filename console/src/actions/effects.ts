@@ -53,6 +53,10 @@ export function effectsOf({ kind, node }: Action, view?: ModuleView): Effects {
         : { service: 'startAll', data: 'none' };
     case 'stopAll':
       return { service: 'stopAll', data: 'none', risk: 'outage' };
+    case 'maintenanceOn':
+      return { service: view?.mode === 'mirror' ? kind : 'monitoringOff', data: 'none' };
+    case 'maintenanceOff':
+      return { service: view?.mode === 'mirror' ? kind : 'monitoringOn', data: 'none' };
     case 'acknowledge':
       return { service: 'nothing', data: 'kept' };
     case 'export':

@@ -54,7 +54,7 @@ export function ModuleCard(props: Props) {
       <CardBody>
         <Stack hasGutter>
           <Flex alignItems={{ default: 'alignItemsCenter' }} gap={{ default: 'gapSm' }}>
-            <FlexItem flex={{ default: 'flex_1' }}>
+            <FlexItem grow={{ default: 'grow' }}>
               <Title headingLevel="h2">{module}</Title>
             </FlexItem>
             <Button

@@ -23,9 +23,11 @@ interface Props {
 export function Banners() {
   const { t } = useTranslation('monitoring');
   const [showsAll, setShowsAll] = useState(false);
-  const all = (useStatus().data?.matters ?? []).flatMap((matter) =>
+  const status = useStatus();
+  const all = (status.data?.matters ?? []).flatMap((matter) =>
     matter.suspension ? [{ matter, suspension: matter.suspension }] : [],
   );
+  if (!status.isFetched) return <div className="sk-banners-pending" hidden />;
   if (all.length === 0) return null;
   return (
     <PageSection hasBodyWrapper={false} className="sk-banners" aria-label={t('banner.region')}>
@@ -45,7 +47,10 @@ function Banner({ matter, suspension }: Props) {
   const { t } = useTranslation('monitoring');
   const now = useNow();
   const { node, reason, since, until } = suspension;
-  const kind = KINDS.find((each) => each === suspension.kind);
+  const mode = useStatus().data?.modules.find(({ module }) => module === matter.module)?.mode;
+  const known = KINDS.find((each) => each === suspension.kind);
+  // Only a mirror has a failover that maintenance turns off.
+  const kind = known === 'maintenance' && mode && mode !== 'mirror' ? 'monitoringOff' : known;
   const author = formatAuthor(suspension.author);
   const age = formatDuration((now - Date.parse(since)) / 1000);
   const left = until ? (Date.parse(until) - now) / 1000 : undefined;

@@ -92,17 +92,19 @@ export function NodeCell(props: Props) {
   return (
     <div className="sk-row__node" {...marks(props)}>
       <Link to={modulePath(view.module, 'logs', target.node)}>{target.node}</Link>
-      {target.isReachable ? (
-        <StateLabel state={target.state} isStale={isStale(props)} />
-      ) : (
-        <UnreachableLabel isStale={view.staleSince !== undefined} />
-      )}
-      {lastHeard !== undefined && (
-        <span className="sk-subtle">
-          <Ago at={lastHeard} />
-        </span>
-      )}
-      <NodeControls {...props} isCompact />
+      <div className="sk-row__state">
+        {target.isReachable ? (
+          <StateLabel state={target.state} isStale={isStale(props)} />
+        ) : (
+          <UnreachableLabel isStale={view.staleSince !== undefined} />
+        )}
+        {lastHeard !== undefined && (
+          <span className="sk-subtle">
+            <Ago at={lastHeard} />
+          </span>
+        )}
+        <NodeControls {...props} isCompact />
+      </div>
     </div>
   );
 }

@@ -128,6 +128,7 @@ function Removal({ form, name }: { form: TargetForm; name: SecretName | 'ca' }) 
   return (
     <Checkbox
       id={useId()}
+      className="sk-target-removal"
       label={t('form.remove', { field: t(`field.${name}.label`) })}
       isChecked={form.draft[name] === ''}
       onChange={(_, checked) => form.update({ [name]: checked ? '' : undefined })}

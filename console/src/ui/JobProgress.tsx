@@ -1,8 +1,16 @@
 import { ExpandableSection, List, ListItem, Progress } from '@patternfly/react-core';
+import i18next from 'i18next';
 import { useTranslation } from 'react-i18next';
 import type { Job } from '../api/jobs';
 import { formatDuration } from './format';
 import { Output } from './Output';
+import { stateName } from './StateLabel';
+
+/** A step such as "notes is PRIM Transient" names the state as the rest of the console does. */
+function inWords(step: string): string {
+  const [, module, state] = /^(\S+) is ([A-Z]+ (?:Ready|NotReady|Transient))$/.exec(step) ?? [];
+  return state ? i18next.t('moduleState', { module, state: stateName(state) }) : step;
+}
 
 /** The steps, progress and output of a job so far. */
 export function JobProgress({ job }: { job: Job }) {
@@ -14,7 +22,7 @@ export function JobProgress({ job }: { job: Job }) {
       <List isPlain aria-live="polite">
         {job.steps.map((step, index) => (
           <ListItem key={index}>
-            {step.warning ? t('warning', { text: step.text }) : step.text}
+            {step.warning ? t('warning', { text: step.text }) : inWords(step.text)}
           </ListItem>
         ))}
       </List>

@@ -66,7 +66,14 @@ function Conflict({ editing: { draft, saved, setDraft }, edit }: { editing: Edit
       }
     >
       <p className="sk-wizard-advice">{t('conflict.nothingLost')}</p>
-      {theirs.text !== undefined && <TextDiff before={before} after={theirs.text} />}
+      {theirs.text !== undefined && (
+        <>
+          <p>
+            <strong>{t('conflict.theirs')}</strong>
+          </p>
+          <TextDiff before={before} after={theirs.text} />
+        </>
+      )}
       {isDiscarding && (
         <ConfirmDialog
           title={t('conflict.discardTitle', { file })}

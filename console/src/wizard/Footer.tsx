@@ -30,7 +30,7 @@ export function Footer({ editing, plan, submission, reload }: Props) {
     <WizardFooterWrapper>
       <div className="sk-wizard-buttons">
         <Button
-          variant="secondary"
+          variant={step === 'result' && submission.error ? 'primary' : 'secondary'}
           isDisabled={step === 'configuration' || submission.isPending}
           onClick={goToPrevStep}
         >
