@@ -7330,6 +7330,21 @@ components:
       - nodes
       - modules
       - matters
+    ClusterStatusCommit:
+      type: object
+      properties:
+        mode:
+          type: string
+        unconfirmedBytes:
+          type: integer
+          format: int64
+        unconfirmedMillis:
+          type: integer
+          format: int64
+      required:
+      - mode
+      - unconfirmedBytes
+      - unconfirmedMillis
     ClusterStatusFinding:
       type: object
       properties:
@@ -7403,6 +7418,8 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/ClusterStatusInstance'
+        commit:
+          $ref: '#/components/schemas/ClusterStatusCommit'
       required:
       - module
       - mode
@@ -8114,6 +8131,8 @@ components:
         lan:
           type: string
         async:
+          type: string
+        commit:
           type: string
         directories:
           type: array

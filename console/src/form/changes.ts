@@ -16,7 +16,8 @@ export function setField(text: string, row: XmlElement, field: Field, value: str
     return addElement(text, row, { name: 'to', attributes: { [field.attribute]: value } });
   }
   const required = field.fallback === undefined || ['macro', 'services'].includes(row.name);
-  if (value !== '' || required) return setAttribute(text, owner, field.attribute, value);
+  const isOmitted = value === '' || (field.omitsFallback && value === field.fallback);
+  if (!isOmitted || required) return setAttribute(text, owner, field.attribute, value);
   return field.of === 'to' && owner.attributes.length === 1
     ? removeElement(text, owner)
     : removeAttribute(text, owner, field.attribute);

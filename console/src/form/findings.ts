@@ -39,7 +39,10 @@ export function atField(findings: Placed[], row: XmlElement, field: Field): Plac
 export function atRow(findings: Placed[], row: XmlElement, fields: Field[]): Placed[] {
   if (row.name === 'service') return [];
   const ofFields = fields.flatMap((field) => atField(findings, row, field));
-  return findings.filter((each) => each.path.startsWith(pathOf(row)) && !ofFields.includes(each));
+  // The children of <rfs> have their own rows.
+  const isInside = (path: string) =>
+    row.name === 'rfs' ? path === pathOf(row) : path.startsWith(pathOf(row));
+  return findings.filter((each) => isInside(each.path) && !ofFields.includes(each));
 }
 
 /** The findings that no panel shows. */

@@ -33,7 +33,13 @@ function open(text: string, key: Panel['key'], index = 0) {
 test('each mode has its own panels', () => {
   const keys = (mode: Mode) => panelsOf(mode, '').map(({ key }) => key);
   const beyondLight = (mode: Mode) => keys(mode).filter((key) => !keys('light').includes(key));
-  expect(beyondLight('mirror')).toEqual(['heartbeats', 'virtualIps', 'directories', 'splitbrain']);
+  expect(beyondLight('mirror')).toEqual([
+    'heartbeats',
+    'virtualIps',
+    'directories',
+    'replication',
+    'splitbrain',
+  ]);
   expect(beyondLight('farm')).toEqual(['heartbeats', 'virtualIps', 'rules']);
 });
 
@@ -93,6 +99,19 @@ test('the default action of a TCP checker depends on when it runs', () => {
 test('the first monitored process brings <user>', () => {
   const { add } = given(panelsOf('mirror', '').find(({ key }) => key === 'processes'));
   expect(addRow(read(mirror('')), given(add))).toMatch(/<errd>.*class="prim".*<user\/>/s);
+});
+
+test('the commit mode is written only for sync', () => {
+  const plain = mirror('<rfs async="none"><replicated dir="/a"/></rfs>');
+  const chosen = (text: string, mode: string) => {
+    const { row, field } = open(text, 'replication');
+    return setField(text, row, field('commit'), mode);
+  };
+  const sync = chosen(plain, 'sync');
+  expect(sync).toContain('<rfs async="none" commit="sync">');
+  expect(chosen(sync, 'write')).toBe(plain);
+  const { module, panel, row } = open(sync, 'replication');
+  expect(hiddenSettings(module, panel, row)).toEqual(['async="none"']);
 });
 
 test('the last directory takes <rfs> and the flow with it, but no setting of the user', () => {

@@ -70,6 +70,9 @@ function lanOf({ macros }: ModuleText, element: XmlElement): string {
   return expand(attributeOf(element, 'name') ?? '', macros).trim();
 }
 
+/** The child elements that have fields, in their parent's row or in another panel. */
+const SHOWN_CHILDREN = ['to', 'replicated', 'flow'];
+
 /** The settings of a row that have no field and are not the usual ones, as the XML has them. */
 export function hiddenSettings({ mode }: ModuleText, panel: Panel, row: XmlElement): string[] {
   if (panel === MACROS || row.name === 'service') return [];
@@ -85,7 +88,9 @@ export function hiddenSettings({ mode }: ModuleText, panel: Panel, row: XmlEleme
       .filter(({ name }) => !shown(owner, name))
       .map(({ name, value }) => `${name}="${value}"`),
   );
-  const children = row.children.filter(({ name }) => name !== 'to').map(({ name }) => `<${name}>`);
+  const children = row.children
+    .filter(({ name }) => !SHOWN_CHILDREN.includes(name))
+    .map(({ name }) => `<${name}>`);
   const group = row.name === 'rule' ? row.parent : undefined;
   const weighted = find(group, 'cluster').length > 0 || find(group?.parent, 'group').length > 1;
   const around = weighted ? [`<group name="${attributeOf(group, 'name') ?? ''}">`] : [];

@@ -15,6 +15,8 @@ export interface Field {
   input?: readonly string[] | 'lan' | 'switch' | 'flow';
   /** What the product assumes without the attribute. Such a field may be empty. */
   fallback?: string;
+  /** The fallback is never written, because older versions do not know the attribute. */
+  omitsFallback?: boolean;
   /** The fallback of a checker with when="pre". */
   fallbackBeforeStart?: string;
 }
@@ -52,6 +54,20 @@ const DIRECTORIES = list('directories', ['rfs'], element('replicated', { dir: ''
   { key: 'directory', attribute: 'dir' },
 ]);
 
+const REPLICATION: Panel = {
+  key: 'replication',
+  element: 'rfs',
+  fields: [
+    {
+      key: 'commit',
+      attribute: 'commit',
+      input: ['write', 'sync'],
+      fallback: 'write',
+      omitsFallback: true,
+    },
+  ],
+};
+
 const RULES = list(
   'rules',
   ['vip', 'loadbalancing_list', 'group'],
@@ -84,6 +100,7 @@ export function panelsOf(mode: Mode, freeLan: string): Panel[] {
       list('heartbeats', ['heart'], element('heartbeat', lan), [LAN, flow]),
       virtualIps(element('real_interface', {}), 'one_side_alias'),
       DIRECTORIES,
+      REPLICATION,
     ],
     farm: [
       list('heartbeats', ['farm'], element('lan', lan), [LAN]),

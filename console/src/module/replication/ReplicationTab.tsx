@@ -18,6 +18,7 @@ export function ReplicationTab() {
   const { t } = useTranslation('module');
   const { module, mode, node, nodes, layout } = useTab();
   const replication = layout?.replication;
+  const isSync = replication?.commit === 'sync';
   const copy = COPIES.find((each) => each === node.copy) ?? 'unknown';
   // Only a primary has figures. During a split brain, each node has its own.
   const primary = [node, ...nodes].find((each) => each.runsApplication);
@@ -33,7 +34,10 @@ export function ReplicationTab() {
         </Fact>
         <Fact term={t('information.directories')}>{replication?.directories}</Fact>
         <Fact term={t('replication.network')}>{replication?.lan}</Fact>
-        <Fact term={t('replication.acknowledged')}>
+        <Fact term={t('replication.commit')}>
+          {replication && t(isSync ? 'replication.commitSync' : 'replication.commitWrite')}
+        </Fact>
+        <Fact term={t(isSync ? 'replication.syncAcknowledged' : 'replication.acknowledged')}>
           {replication &&
             t(replication.async === 'none' ? 'replication.written' : 'replication.received')}
         </Fact>
@@ -67,6 +71,7 @@ function Figures({ primary }: { primary: string }) {
       {(samples) => (
         <>
           {current && <Condition primary={primary} sample={current} />}
+          {current && <InFlight primary={primary} sample={current} />}
           <p className="sk-subtle">{t('replication.measured', { node: primary })}</p>
           <Charts samples={samples} />
         </>
@@ -97,6 +102,23 @@ function Condition({ primary, sample }: { primary: string; sample: Sample }) {
     <Alert {...look} variant="warning" title={t('replication.alone', { node: primary })}>
       {sample.pending ? t('replication.pending', { bytes: formatBytes(sample.pending) }) : null}
     </Alert>
+  );
+}
+
+/** What a failover would lose now. Without a secondary, `Condition` shows a warning instead. */
+function InFlight({ primary, sample }: { primary: string; sample: Sample }) {
+  const { t } = useTranslation('module');
+  const { module, layout } = useTab();
+  const isPaired = useInstance(primary, module)?.state === 'PRIM Ready';
+  const { unconfirmedBytes: bytes, unconfirmedSeconds: seconds = 0 } = sample;
+  if (layout?.replication?.commit !== 'sync' || !isPaired || bytes === undefined) return null;
+  const figures = { bytes: formatBytes(bytes), millis: Math.round(1000 * seconds) };
+  return (
+    <Facts>
+      <Fact term={t('replication.inFlight')}>
+        {bytes || seconds ? t('replication.unconfirmed', figures) : t('replication.allConfirmed')}
+      </Fact>
+    </Facts>
   );
 }
 

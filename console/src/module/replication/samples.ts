@@ -9,6 +9,8 @@ const METRICS = {
   median: 'safekit_replication_latency_median_seconds',
   p99: 'safekit_replication_latency_p99_seconds',
   pending: 'safekit_replication_pending_bytes',
+  unconfirmedBytes: 'safekit_replication_unconfirmed_bytes',
+  unconfirmedSeconds: 'safekit_replication_unconfirmed_age_seconds',
   degraded: 'safekit_replication_degraded',
   resyncRatio: 'safekit_resync_progress_ratio',
   resyncThroughput: 'safekit_resync_bytes_per_second',

@@ -35,6 +35,8 @@ const NAMED = {
   rfs_rei_eta: 'replication',
   rfs_netin_bandwidth: 'replication',
   rfs_netout_bandwidth: 'replication',
+  rfs_unconfirmed_bytes: 'replication',
+  rfs_unconfirmed_age: 'replication',
   rfs_unreplicated_bytes: 'replication',
   rfs_refused: 'replication',
   heart_stopstartloop: 'all',

@@ -9,7 +9,9 @@ import safekit.api.Printer;
 import safekit.api.Printer.Highlight;
 import safekit.api.Result;
 import safekit.core.base.DisplayState;
+import safekit.core.config.module.replication.Rfs;
 import safekit.core.config.module.service.Mode;
+import safekit.core.status.CommitState;
 import safekit.core.status.Condition;
 import safekit.core.status.Matter;
 import safekit.core.status.Member;
@@ -48,7 +50,29 @@ public record ClusterStatus(
             boolean known,
             String data,
             boolean safe,
-            List<Instance> nodes) {}
+            List<Instance> nodes,
+            @Nullable Commit commit) {}
+
+    /**
+     * The commit mode of a mirror's primary and what is in flight, as in {@link CommitState}.
+     *
+     * @param mode {@code write} or {@code sync}
+     */
+    public record Commit(String mode, long unconfirmedBytes, long unconfirmedMillis) {
+        static @Nullable Commit of(@Nullable CommitState state) {
+            return state == null
+                    ? null
+                    : new Commit(
+                            word(state.mode()),
+                            state.unconfirmedBytes(),
+                            state.unconfirmedMillis());
+        }
+
+        CommitState toState() {
+            return new CommitState(
+                    constant(Rfs.Commit.class, mode), unconfirmedBytes, unconfirmedMillis);
+        }
+    }
 
     /**
      * A module on one node. A node of an older version reports empty strings.
@@ -118,7 +142,8 @@ public record ClusterStatus(
                 line.known(),
                 line.data(),
                 line.safe(),
-                instances);
+                instances,
+                Commit.of(line.commit()));
     }
 
     private static Instance instance(String node, @Nullable Condition condition) {
@@ -177,6 +202,7 @@ public record ClusterStatus(
         var lines = new ArrayList<StatusReport.Line>();
         for (Module each : modules) {
             Mode mode = constant(Mode.class, each.mode());
+            Commit commit = each.commit();
             lines.add(
                     new StatusReport.Line(
                             each.module(),
@@ -184,7 +210,8 @@ public record ClusterStatus(
                             each.serving(),
                             each.known(),
                             each.data(),
-                            each.safe()));
+                            each.safe(),
+                            commit == null ? null : commit.toState()));
         }
         var problems = new ArrayList<Matter>();
         for (Finding each : matters) {

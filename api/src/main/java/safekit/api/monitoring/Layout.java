@@ -112,8 +112,14 @@ public record Layout(
         }
     }
 
-    /** The replicated directories; {@code async} is {@code second} or {@code none}. */
-    public record Replication(String lan, String async, List<String> directories) {
+    /**
+     * The replicated directories.
+     *
+     * @param async {@code second} or {@code none}
+     * @param commit the commit mode, "write" or "sync"; absent from older versions
+     */
+    public record Replication(
+            String lan, String async, @Nullable String commit, List<String> directories) {
         static @Nullable Replication of(ModuleConfig config, @Nullable ClusterConfig cluster) {
             if (config.directories().isEmpty()) {
                 return null;
@@ -122,6 +128,7 @@ public record Layout(
             return new Replication(
                     lan == null ? "" : lanName(lan, cluster),
                     config.replication().async().word(),
+                    config.replication().commit().word(),
                     config.directories().stream().map(each -> each.directory()).toList());
         }
     }

@@ -40,6 +40,8 @@ final class ResourceLabels {
                     entry("rfs.rei_eta", "Resync time left (s)"),
                     entry("rfs.netin_bandwidth", "Incoming traffic (KiB/s)"),
                     entry("rfs.netout_bandwidth", "Outgoing traffic (KiB/s)"),
+                    entry("rfs.unconfirmed_bytes", "Bytes in flight to the secondary"),
+                    entry("rfs.unconfirmed_age", "Age of the oldest change in flight (ms)"),
                     entry("rfs.unreplicated_bytes", "Bytes written without a secondary"),
                     entry("rfs.refused", "Rejected replication messages"),
                     entry("heart.stopstartloop", "Start of the maxloop count (Unix time)"),

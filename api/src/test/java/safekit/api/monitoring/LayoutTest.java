@@ -29,7 +29,7 @@ class LayoutTest {
         </service>""");
 
         assertThat(mirror.replication())
-                .isEqualTo(new Layout.Replication("back", "none", List.of("/data")));
+                .isEqualTo(new Layout.Replication("back", "none", "write", List.of("/data")));
         assertThat(mirror.heartbeats())
                 .containsExactly(
                         new Layout.Heartbeat("front", "front", "heartbeat.front", false),

@@ -34,6 +34,7 @@ public enum Metric {
             "module"),
 
     DATA_UP_TO_DATE(GAUGE, "Whether this node has the newest data.", "module"),
+    REPLICATION_INFO(INFO, "The commit mode of a running mirror.", "module", "commit"),
     REPLICATION_DEGRADED(GAUGE, "Whether replication has failed on this primary.", "module"),
     REPLICATION_BYTES_PER_SECOND(
             GAUGE, "Throughput of replicated changes, over 3 seconds.", "module"),
@@ -45,6 +46,12 @@ public enum Metric {
             "module"),
     REPLICATION_PENDING_BYTES(
             GAUGE, "Bytes written without a secondary and not yet resynced.", "module"),
+    REPLICATION_UNCONFIRMED_BYTES(
+            GAUGE, "Bytes of completed writes that the secondary has not confirmed.", "module"),
+    REPLICATION_UNCONFIRMED_AGE_SECONDS(
+            GAUGE,
+            "Age of the oldest completed change that the secondary has not confirmed.",
+            "module"),
     RESYNC_BYTES_PER_SECOND(GAUGE, "Throughput of the running resync, over 3 seconds.", "module"),
     RESYNC_PROGRESS_RATIO(GAUGE, "Progress of the running resync, from 0 to 1.", "module"),
     RESYNC_REMAINING_BYTES(GAUGE, "Bytes that the resync has yet to compare or send.", "module"),

@@ -9,6 +9,7 @@ import safekit.core.config.module.checker.Checker;
 import safekit.core.config.module.service.Mode;
 import safekit.core.failover.DefaultRules;
 import safekit.core.failover.Resources;
+import safekit.core.status.CommitState;
 import safekit.core.status.Condition;
 
 /**
@@ -28,6 +29,12 @@ public record ModuleMetrics(
 
     /** The resource with the bytes that were written since the nodes were last in sync. */
     public static final String UNREPLICATED = "rfs.unreplicated_bytes";
+
+    /** The resource with the bytes that are in flight to the secondary. */
+    public static final String UNCONFIRMED_BYTES = "rfs.unconfirmed_bytes";
+
+    /** The resource with the age of the oldest change in flight, in milliseconds. */
+    public static final String UNCONFIRMED_AGE = "rfs.unconfirmed_age";
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
     private static final Pattern PAIR = Pattern.compile("([0-9]{1,18})/([0-9]{1,18})");
@@ -52,6 +59,10 @@ public record ModuleMetrics(
         String failover = value("usersetting.failover");
         if (mode == Mode.MIRROR && (failover.equals("on") || failover.equals("off"))) {
             samples.addFlag(Metric.FAILOVER_ENABLED, failover.equals("on"), module);
+        }
+        CommitState commit = condition.commit();
+        if (commit != null) {
+            samples.add(Metric.REPLICATION_INFO, 1, module, commit.mode().word());
         }
         if (condition.state().state().serves()) {
             replication(samples);
@@ -126,6 +137,8 @@ public record ModuleMetrics(
     private void replication(Samples samples) {
         addNumber(samples, Metric.REPLICATION_BYTES_PER_SECOND, "rfs.rep_bandwidth", PER_KILOBYTE);
         addNumber(samples, Metric.REPLICATION_PENDING_BYTES, UNREPLICATED, 1);
+        addNumber(samples, Metric.REPLICATION_UNCONFIRMED_BYTES, UNCONFIRMED_BYTES, 1);
+        addNumber(samples, Metric.REPLICATION_UNCONFIRMED_AGE_SECONDS, UNCONFIRMED_AGE, MILLIS);
         Matcher latency = PAIR.matcher(value("rfs.rep_latency"));
         // 0/0 means that nothing was written.
         if (latency.matches() && Long.parseLong(latency.group(2)) > 0) {

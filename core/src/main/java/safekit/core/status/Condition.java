@@ -21,9 +21,16 @@ import safekit.core.generation.Tuple;
  * @param end how a stopped module came to its end
  * @param why the last words of a module that ended by itself; for a waiting module, what keeps it
  *     from running the application; or an empty text
+ * @param commit null if the module is stopped, replicates nothing, or runs an older version
  */
 public record Condition(
-        DisplayState state, Copy copy, int percent, String rule, End end, String why) {
+        DisplayState state,
+        Copy copy,
+        int percent,
+        String rule,
+        End end,
+        String why,
+        @Nullable CommitState commit) {
     // Labels instead of new values of End, which nodes of an earlier version could not parse.
     static final String SHUTDOWN = "shutdown";
     static final String START_REFUSED = "start_refused";
@@ -85,12 +92,16 @@ public record Condition(
 
     /** The condition of a module that runs. */
     public static Condition running(DisplayState state, Copy copy, int percent, String rule) {
-        return new Condition(state, copy, percent, rule, End.RUNS, "");
+        return new Condition(state, copy, percent, rule, End.RUNS, "", null);
     }
 
     /** Adds the cause, such as an occupied virtual IP address, for which a mirror waits. */
     public Condition withObstacle(Obstacle obstacle) {
-        return new Condition(state, copy, percent, rule, end, obstacle.why());
+        return new Condition(state, copy, percent, rule, end, obstacle.why(), commit);
+    }
+
+    public Condition withCommit(@Nullable CommitState now) {
+        return new Condition(state, copy, percent, rule, end, why, now);
     }
 
     boolean hasObstacle() {
@@ -98,28 +109,28 @@ public record Condition(
     }
 
     Condition withPercent(int progress) {
-        return new Condition(state, copy, progress, rule, end, why);
+        return new Condition(state, copy, progress, rule, end, why, commit);
     }
 
     /** The condition of a module without a process. */
     public static Condition stopped(Copy copy, End end, String why) {
-        return new Condition(STOPPED, copy, -1, "", end, why);
+        return new Condition(STOPPED, copy, -1, "", end, why, null);
     }
 
     /** The condition of a module that was stopped by a shutdown of all modules or of safeadmin. */
     public static Condition shutDown(Copy copy) {
-        return new Condition(STOPPED, copy, -1, SHUTDOWN, End.ORDERED, "");
+        return new Condition(STOPPED, copy, -1, SHUTDOWN, End.ORDERED, "", null);
     }
 
     /** The condition of a module that safeadmin tries to start and cannot, for this reason. */
     public static Condition startRefused(Copy copy, String why) {
-        return new Condition(STOPPED, copy, -1, START_REFUSED, End.BY_ITSELF, why);
+        return new Condition(STOPPED, copy, -1, START_REFUSED, End.BY_ITSELF, why, null);
     }
 
     /** The condition as a text for the other nodes; {@link #parse} reads it. */
     public String print() {
         String plain = why.replaceAll("\\p{Cntrl}+", " ");
-        return "state=%s %s;copy=%s;percent=%d;rule=%s;end=%s;why=%s"
+        return "state=%s %s;copy=%s;percent=%d;rule=%s;end=%s;%swhy=%s"
                 .formatted(
                         state.state(),
                         state.substate(),
@@ -127,6 +138,7 @@ public record Condition(
                         percent,
                         rule,
                         end,
+                        commit == null ? "" : commit.print(),
                         plain.substring(0, Math.min(LONGEST_WHY, plain.length())));
     }
 
@@ -156,7 +168,8 @@ public record Condition(
                     Integer.parseInt(words.getOrDefault("percent", "-1")),
                     words.getOrDefault("rule", ""),
                     End.valueOf(words.getOrDefault("end", "RUNS")),
-                    words.getOrDefault("why", ""));
+                    words.getOrDefault("why", ""),
+                    CommitState.parse(words));
         } catch (RuntimeException unknown) {
             return null;
         }

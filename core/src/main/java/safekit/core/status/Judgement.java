@@ -224,7 +224,8 @@ public final class Judgement {
                 serving,
                 line.known(),
                 data,
-                line.safe() && !interrupted);
+                line.safe() && !interrupted,
+                line.commit());
     }
 
     private Seen seen(String module, Mode mode) {
@@ -282,7 +283,7 @@ public final class Judgement {
         Absence.mute(seen, found);
         var line =
                 new StatusReport.Line(
-                        seen.module(), seen.mode(), serving, seen.isComplete(), "-", true);
+                        seen.module(), seen.mode(), serving, seen.isComplete(), "-", true, null);
         return new Verdict(line, found);
     }
 }

@@ -13,6 +13,7 @@ import safekit.core.status.Matter.Step;
 /** Judges one mirror module. */
 final class MirrorJudge {
     private static final String OLD_DATA = "rfs_notuptodate_server";
+    private static final String SAFE = "safe on both nodes";
 
     private final Judgement.Seen seen;
     private final List<String> serving;
@@ -44,10 +45,10 @@ final class MirrorJudge {
             matters.add(bothServe());
         } else if (serving.size() == 1) {
             safe = served(serving.getFirst());
-            data = safe ? "safe on both nodes" : copying(serving.getFirst());
+            data = safe ? safeData(serving.getFirst()) : copying(serving.getFirst());
         } else {
             data = nobodyServes();
-            safe = data.startsWith("safe");
+            safe = data.endsWith(SAFE);
         }
         Absence.mute(seen, matters);
         var line =
@@ -57,8 +58,15 @@ final class MirrorJudge {
                         serving,
                         seen.isComplete(),
                         replicated ? data : "not replicated",
-                        safe || !replicated);
+                        safe || !replicated,
+                        serving.size() == 1 ? condition(serving.getFirst()).commit() : null);
         return new Judgement.Verdict(line, matters);
+    }
+
+    /** With {@code commit="sync"}, the secondary may lack changes that were not synced. */
+    private String safeData(String node) {
+        CommitState commit = condition(node).commit();
+        return commit != null && commit.isSync() ? "synced data " + SAFE : SAFE;
     }
 
     private Matter bothServe() {
@@ -190,7 +198,9 @@ final class MirrorJudge {
                                     .formatted(seconds.getFirst()),
                             "Either the primary is still running, or a failover is about to begin.",
                             seen.step(seconds.getFirst(), "state -v")));
-            return condition(seconds.getFirst()).isReady() ? "safe on both nodes" : "being copied";
+            return condition(seconds.getFirst()).isReady()
+                    ? safeData(seconds.getFirst())
+                    : "being copied";
         }
         if (!seconds.isEmpty()) {
             matters.add(
@@ -213,7 +223,7 @@ final class MirrorJudge {
         boolean same =
                 seen.conditions().size() > 1 && nodes(each -> each.copy() != Copy.SAME).isEmpty();
         return same
-                ? "safe on both nodes"
+                ? SAFE
                 : newest.size() == 1
                         ? "newest on " + newest.getFirst()
                         : isNew() ? "none yet" : "not known";

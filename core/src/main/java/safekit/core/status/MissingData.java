@@ -37,7 +37,13 @@ final class MissingData {
         String data = line.serving().isEmpty() ? "volume missing on " + nodes : line.data();
         return new Judgement.Verdict(
                 new StatusReport.Line(
-                        line.module(), line.mode(), line.serving(), line.known(), data, false),
+                        line.module(),
+                        line.mode(),
+                        line.serving(),
+                        line.known(),
+                        data,
+                        false,
+                        line.commit()),
                 matters);
     }
 

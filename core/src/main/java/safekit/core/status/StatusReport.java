@@ -3,6 +3,7 @@ package safekit.core.status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.service.Mode;
 
 /**
@@ -28,7 +29,9 @@ public record StatusReport(
      * @param serving the nodes on which the application runs
      * @param known whether all nodes that may serve are heard
      * @param data whether both nodes have the data, in a few words
-     * @param safe whether all nodes have the same data now; true when nothing is replicated
+     * @param safe whether all nodes have the same data now, apart from what is in flight; true when
+     *     nothing is replicated
+     * @param commit as the primary reports it; null unless there is exactly one primary
      */
     public record Line(
             String module,
@@ -36,7 +39,8 @@ public record StatusReport(
             List<String> serving,
             boolean known,
             String data,
-            boolean safe) {
+            boolean safe,
+            @Nullable CommitState commit) {
         public Line {
             serving = List.copyOf(serving);
         }
@@ -64,6 +68,11 @@ public record StatusReport(
      */
     public List<String> text(BiFunction<Matter.Level, String, String> paint) {
         List<String> text = modules.isEmpty() ? new ArrayList<>() : table(paint);
+        List<String> inFlight = inFlight();
+        if (!inFlight.isEmpty()) {
+            text.add("");
+            text.addAll(inFlight);
+        }
         for (Matter matter : matters) {
             if (!text.isEmpty()) {
                 text.add("");
@@ -107,6 +116,18 @@ public record StatusReport(
                             .stripTrailing());
         }
         return table;
+    }
+
+    /** A line for each pair whose secondary may lack changes that were not synced. */
+    private List<String> inFlight() {
+        var lines = new ArrayList<String>();
+        for (Line line : modules) {
+            CommitState commit = line.commit();
+            if (line.safe() && commit != null && commit.isSync()) {
+                lines.add(line.module() + ": " + commit.describe());
+            }
+        }
+        return lines;
     }
 
     /** Adds a command on a line of its own, so that people can paste it. */

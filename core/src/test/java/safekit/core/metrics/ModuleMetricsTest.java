@@ -62,6 +62,19 @@ class ModuleMetricsTest {
     }
 
     @Test
+    void both_nodes_report_the_commit_mode_and_the_primary_what_is_in_flight() {
+        resources.putAll(Map.of("rfs.unconfirmed_bytes", "4096", "rfs.unconfirmed_age", "25"));
+        assertThat(mirror("state=PRIM Ready;commit=sync"))
+                .contains(
+                        entry("replication_info sync", 1.0),
+                        entry("replication_unconfirmed_bytes", 4096.0),
+                        entry("replication_unconfirmed_age_seconds", 0.025));
+        assertThat(mirror("state=SECOND Ready;commit=write"))
+                .containsKey("replication_info write")
+                .doesNotContainKey("replication_unconfirmed_bytes");
+    }
+
+    @Test
     void throughput_is_in_bytes_and_a_share_is_a_ratio() {
         resources.putAll(
                 Map.of("rfs.rep_bandwidth", "2", "rfs.rei_bandwidth", "3", "farm.Web_0", "50%"));

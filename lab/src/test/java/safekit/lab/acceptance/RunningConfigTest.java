@@ -56,6 +56,29 @@ class RunningConfigTest extends OnTwoNodes {
         pair.becomesEqual();
     }
 
+    @Test
+    void status_and_metrics_follow_the_commit_mode_of_a_running_module() {
+        pair.paired();
+        try (var client = pair.client()) {
+            for (String mode : new String[] {"sync", "write"}) {
+                set(node1, "commit", mode);
+                node1.safekit("-H", "*", "-E", "notes").orThrow();
+                String data = mode.equals("sync") ? "synced data safe" : "node1      safe";
+                Await.until(
+                        "the secondary's status shows commit=" + mode,
+                        PROGRESS,
+                        () -> node2.safekit("status").out().contains(data + " on both nodes"));
+                assertThat(node2.safekit("status", "-o", "json").out())
+                        .contains("\"commit\":{\"mode\":\"" + mode + "\"");
+                assertThat(node1.safekit("metrics", "-o", "json").out())
+                        .contains("\"commit\":\"" + mode + "\"", "replication_unconfirmed_bytes");
+                client.awaitProgress(PROGRESS);
+            }
+            assertThat(pair.verify(client).lost()).isEmpty();
+        }
+        pair.nodes().forEach(node -> node.neverLogged(ANY_STATE));
+    }
+
     /** Replaces what both nodes check and monitor, and applies it. */
     private void monitor(String checkers, String processes) {
         pair.nodes().forEach(node -> monitor(node, checkers, processes));

@@ -13,6 +13,7 @@ import safekit.core.base.Check;
 import safekit.core.base.Substate;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleRules;
+import safekit.core.config.module.replication.Rfs;
 import safekit.core.failover.DefaultRules;
 import safekit.core.failover.RuleAction;
 import safekit.core.failover.RuleBook;
@@ -30,6 +31,7 @@ import safekit.core.mirror.Phase;
 import safekit.core.mirror.TakeoverForecast;
 import safekit.core.mirror.Task;
 import safekit.core.script.ScriptTable;
+import safekit.core.status.CommitState;
 import safekit.core.status.StaleState;
 import safekit.core.wire.ResourcesCodec;
 import safekit.linux.clock.BootClock;
@@ -68,6 +70,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
     private @Nullable Heartbeats heartbeats;
     private @Nullable RefusedTraffic refused;
     private Witnesses witnesses;
+    private @Nullable Rfs rfs;
     private volatile MirrorState state;
 
     MirrorEdge(
@@ -83,6 +86,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
         this.means = means;
         this.witnesses = witnesses;
         this.loop = loop;
+        rfs = setup.config().rfs();
         orders = new Orders(parts, loop::post, reboot, this);
         RuleSet all = ModuleRules.of(setup.config());
         rules = new RuleBook(all, this);
@@ -107,6 +111,11 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
         return rivalKey;
     }
 
+    /** Null if the module replicates nothing. */
+    @Nullable CommitState commitState() {
+        return rfs == null ? null : figures.commitState(rfs.commit());
+    }
+
     /** Connects the heartbeats. They need this object, so they are opened after it. */
     void connect(Heartbeats theHeartbeats) {
         heartbeats = theHeartbeats;
@@ -122,6 +131,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
     void reconfigure(ModuleConfig next, Witnesses others) {
         rules.reconfigure(ModuleRules.of(next));
         witnesses = others;
+        rfs = next.rfs();
         loop.raise(now -> new Event.WitnessSet(now, others.any()));
         if (!others.any()) {
             loop.post(() -> parts.board().remove(DefaultRules.WITNESS));

@@ -199,7 +199,8 @@ final class MirrorProcess implements ModuleProcess {
                         state.diskHangs() && !state.phase().hasRole()
                                 ? DiskProblems.RULE
                                 : state.waitsFor())
-                .withObstacle(state.obstacle());
+                .withObstacle(state.obstacle())
+                .withCommit(edge.commitState());
     }
 
     @Override

@@ -3,15 +3,18 @@ package safekit.node.module.report;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import safekit.core.config.module.replication.Rfs;
 import safekit.core.metrics.ModuleMetrics;
 import safekit.core.mirror.Phase;
+import safekit.core.status.CommitState;
 import safekit.replication.settings.Figures;
 
 /**
  * Shows every 3 seconds how fast the replication stream was: bandwidths in KB/s, and in {@code
  * rfs.rep_latency} how many microseconds a change waited for the secondary (median/99th
  * percentile). {@code rfs.unreplicated_bytes} has the bytes written since the nodes were last in
- * sync, or {@code -} if that is unknown. Not thread-safe.
+ * sync, or {@code -} if that is unknown. {@code rfs.unconfirmed_bytes} and {@code
+ * rfs.unconfirmed_age} show what is in flight. Not thread-safe.
  */
 public final class StreamFigures {
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -22,6 +25,7 @@ public final class StreamFigures {
     private boolean shown;
     private long shownAt;
     private long unreplicated;
+    private Figures last = Figures.NONE;
 
     /** Whether the nodes have been in sync during this process, so that the sum is complete. */
     private boolean wasInSync;
@@ -51,17 +55,25 @@ public final class StreamFigures {
         figures.get().ifPresent(now -> show(now, inSync));
     }
 
+    /** The commit mode, with what was in flight at the last update. */
+    public CommitState commitState(Rfs.Commit mode) {
+        return new CommitState(mode, last.unconfirmedBytes(), last.unconfirmedMillis());
+    }
+
     private void show(Figures now, boolean inSync) {
+        last = now;
         set("rfs.rep_bandwidth", now.replication());
         set("rfs.rei_bandwidth", now.reintegration());
         set("rfs.netout_bandwidth", now.out());
         set("rfs.netin_bandwidth", now.in());
         board.set("rfs.rep_latency", now.median() + "/" + now.slow(), BY);
+        set(ModuleMetrics.UNCONFIRMED_BYTES, now.unconfirmedBytes());
+        set(ModuleMetrics.UNCONFIRMED_AGE, now.unconfirmedMillis());
         unreplicated += inSync ? 0 : now.unsentBytes();
         board.set(ModuleMetrics.UNREPLICATED, wasInSync ? Long.toString(unreplicated) : "-", BY);
     }
 
-    private void set(String name, long kilobytesPerSecond) {
-        board.set(name, Long.toString(kilobytesPerSecond), BY);
+    private void set(String name, long value) {
+        board.set(name, Long.toString(value), BY);
     }
 }
