@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import safekit.linux.sys.CallFailed;
 
@@ -16,7 +17,7 @@ import safekit.linux.sys.CallFailed;
  * limit.
  */
 public final class AddressProbe {
-    private static final int QUESTIONS = 3;
+    static final int QUESTIONS = 3;
 
     /**
      * How many frames are read after the end of a wait: more than a socket keeps, less than a
@@ -48,6 +49,22 @@ public final class AddressProbe {
      */
     public static Answer ask(List<Target> targets, Collection<MacAddress> ignored, Duration limit)
             throws IOException {
+        return askWhile(targets, ignored, limit, unanswered -> unanswered < QUESTIONS, () -> {});
+    }
+
+    /**
+     * Asks at the pace of {@link #ask} until somebody claims an address or {@code again} returns
+     * false. {@code again} is given the number of questions that have gone unanswered so far.
+     *
+     * @param claimed runs as soon as somebody claims an address; closing the sockets takes a while
+     */
+    static Answer askWhile(
+            List<Target> targets,
+            Collection<MacAddress> ignored,
+            Duration limit,
+            IntPredicate again,
+            Runnable claimed)
+            throws IOException {
         if (targets.isEmpty()) {
             return new Free();
         }
@@ -57,12 +74,13 @@ public final class AddressProbe {
             for (Target target : targets) {
                 open.add(Asked.open(interfaces.required(target.interfaceName()), target.address()));
             }
-            for (int i = 0; i < QUESTIONS; i++) {
+            for (int unanswered = 0; again.test(unanswered); unanswered++) {
                 for (Asked each : open) {
                     each.ask();
                 }
                 Taken taken = listen(open, ignored, limit.dividedBy(QUESTIONS));
                 if (taken != null) {
+                    claimed.run();
                     return taken;
                 }
             }

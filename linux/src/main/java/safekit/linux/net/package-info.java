@@ -12,7 +12,7 @@
  *       it the source of outgoing connections.
  *   <li>{@link safekit.linux.net.AddressProbe}, {@link safekit.linux.net.Announce}: ARP and
  *       neighbour discovery; frames by {@code ArpFrame} and {@code NeighborFrame}, sent through
- *       {@code PacketSocket}.
+ *       {@code PacketSocket}. {@link safekit.linux.net.AddressWatch} probes ahead of a takeover.
  *   <li>{@link safekit.linux.net.Echo}: whether a host answers a ping.
  *   <li>{@link safekit.linux.net.NeighbourTable}: who was heard on an interface.
  *   <li>{@link safekit.linux.net.TcpConnections}: counts, lists and resets.

@@ -4,12 +4,12 @@ import java.io.IOException;
 
 /**
  * Gives this node the virtual addresses of a module and takes them away. The thread that runs the
- * steps of transitions calls {@link #expect} and {@link #claim}.
+ * steps of transitions calls {@link #claim}.
  */
 public interface Addresses {
     /**
-     * Announces that {@link #claim} follows soon. So the question whether somebody else has the
-     * addresses can be asked already. Returns at once.
+     * Starts the duplicate address check, because {@link #claim} will probably follow soon. Returns
+     * at once; any thread may call it.
      */
     void expect();
 

@@ -7,8 +7,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
@@ -21,6 +19,7 @@ import safekit.core.config.module.address.VirtualIp;
 import safekit.core.message.LogLine;
 import safekit.core.message.Message;
 import safekit.linux.net.AddressProbe;
+import safekit.linux.net.AddressWatch;
 import safekit.linux.net.Announce;
 import safekit.linux.net.InterfaceAddress;
 import safekit.linux.net.Interfaces;
@@ -41,9 +40,12 @@ public final class VirtualAddresses implements Addresses {
      * The standard detection of address conflicts waits for seconds, because it is about a host
      * that was just switched on, behind a port that does not forward yet. Here the link has been up
      * all along, and another holder in the same network answers within about a millisecond. Clients
-     * wait for this at each takeover.
+     * wait for the part of it that could not be done before the takeover.
      */
     private static final Duration PROBE = Duration.ofMillis(120);
+
+    /** How long the probe goes on when an expected takeover does not come. */
+    private static final Duration EXPECTED_WITHIN = Duration.ofSeconds(5);
 
     private static final int FIRST_ANNOUNCEMENTS = 3;
     private static final Duration BETWEEN = Duration.ofMillis(300);
@@ -51,11 +53,10 @@ public final class VirtualAddresses implements Addresses {
     private final VirtualIp vip;
     private final Names names;
     private final Consumer<LogLine> log;
-    private final Ignored ignored;
+    private final AddressWatch watch;
     private volatile Map<String, InetAddress> resolved;
     private List<Thread> announcers = List.of();
     private List<Planned> taken = List.of();
-    private volatile @Nullable FutureTask<List<Planned>> expected;
     private volatile @Nullable AddressGuard guard;
 
     /**
@@ -107,8 +108,8 @@ public final class VirtualAddresses implements Addresses {
         this.vip = vip;
         this.resolved = Map.copyOf(resolved);
         this.names = names;
-        this.ignored = ignored;
         this.log = log;
+        watch = new AddressWatch(() -> targets(planned()), ignored::now, PROBE, EXPECTED_WITHIN);
     }
 
     /**
@@ -151,16 +152,12 @@ public final class VirtualAddresses implements Addresses {
 
     @Override
     public void expect() {
-        var asked = new FutureTask<>(this::probed);
-        expected = asked;
-        Thread.ofPlatform().daemon().name("probe").start(asked);
+        watch.start();
     }
 
     @Override
     public void claim() throws IOException {
-        FutureTask<List<Planned>> asked = expected;
-        expected = null;
-        List<Planned> all = asked == null ? probed() : answered(asked);
+        List<Planned> all = probed();
         try {
             set(all);
         } catch (IOException refused) { // All or none: a part of the clients would find nobody.
@@ -208,7 +205,7 @@ public final class VirtualAddresses implements Addresses {
 
     @Override
     public void drop() throws IOException {
-        expected = null;
+        watch.stop();
         endGuard();
         stopAnnouncers();
         Interfaces interfaces = Interfaces.read();
@@ -266,25 +263,14 @@ public final class VirtualAddresses implements Addresses {
             resolved = Map.copyOf(names.resolve());
         }
         List<Planned> all = planned();
-        probe(all);
+        if (watch.check(targets(all)) instanceof AddressProbe.Taken(var address, var by)) {
+            throw new IOException("%s is in use by %s".formatted(address.getHostAddress(), by));
+        }
         return all;
     }
 
-    private static List<Planned> answered(FutureTask<List<Planned>> asked) throws IOException {
-        try {
-            return asked.get();
-        } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof IOException refused) {
-                throw refused;
-            }
-            throw new IllegalStateException("the probe of the virtual addresses", failed);
-        } catch (InterruptedException ended) {
-            Thread.currentThread().interrupt();
-            throw new IOException("the module ends", ended);
-        }
-    }
-
-    private void probe(List<Planned> all) throws IOException {
+    /** The addresses to probe for: those on Ethernet that this node does not have already. */
+    private static List<AddressProbe.Target> targets(List<Planned> all) throws IOException {
         Interfaces interfaces = Interfaces.read();
         var targets = new ArrayList<AddressProbe.Target>();
         for (Planned each : all) {
@@ -294,10 +280,7 @@ public final class VirtualAddresses implements Addresses {
                 targets.add(new AddressProbe.Target(virtual.interfaceName(), virtual.address()));
             }
         }
-        var answer = AddressProbe.ask(targets, ignored.now(), PROBE);
-        if (answer instanceof AddressProbe.Taken(InetAddress address, MacAddress by)) {
-            throw new IOException("%s is in use by %s".formatted(address.getHostAddress(), by));
-        }
+        return targets;
     }
 
     private List<Planned> planned() throws IOException {

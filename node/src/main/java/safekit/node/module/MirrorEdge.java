@@ -158,6 +158,9 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
         Mirror.Step step = Mirror.step(state, event);
         boolean begins = step.next().phase() == Phase.STARTING && state.phase() != Phase.STARTING;
         Phase before = state.phase();
+        if (TakeoverForecast.isImminent(state, step.next())) {
+            means.addresses().expect();
+        }
         state = step.next();
         parts.journal().event(during, state.passing());
         if (!step.reason().isEmpty()) {
