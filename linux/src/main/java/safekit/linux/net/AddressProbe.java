@@ -49,21 +49,18 @@ public final class AddressProbe {
      */
     public static Answer ask(List<Target> targets, Collection<MacAddress> ignored, Duration limit)
             throws IOException {
-        return askWhile(targets, ignored, limit, unanswered -> unanswered < QUESTIONS, () -> {});
+        return askWhile(targets, ignored, limit, unanswered -> unanswered < QUESTIONS);
     }
 
     /**
      * Asks at the pace of {@link #ask} until somebody claims an address or {@code again} returns
      * false. {@code again} is given the number of questions that have gone unanswered so far.
-     *
-     * @param claimed runs as soon as somebody claims an address; closing the sockets takes a while
      */
     static Answer askWhile(
             List<Target> targets,
             Collection<MacAddress> ignored,
             Duration limit,
-            IntPredicate again,
-            Runnable claimed)
+            IntPredicate again)
             throws IOException {
         if (targets.isEmpty()) {
             return new Free();
@@ -80,7 +77,6 @@ public final class AddressProbe {
                 }
                 Taken taken = listen(open, ignored, limit.dividedBy(QUESTIONS));
                 if (taken != null) {
-                    claimed.run();
                     return taken;
                 }
             }
@@ -156,8 +152,8 @@ public final class AddressProbe {
             return MacAddress.NONE;
         }
 
-        void close() throws CallFailed {
-            socket.close();
+        void close() {
+            socket.closeInBackground();
         }
     }
 }

@@ -95,8 +95,7 @@ public final class AddressWatch {
         public void run() {
             try {
                 List<Target> found = source.find();
-                AddressProbe.askWhile(
-                        found, ignored.get(), limit, count -> report(found, count), this::end);
+                AddressProbe.askWhile(found, ignored.get(), limit, count -> report(found, count));
             } catch (IOException failed) { // check() probes again and reports the failure.
                 LOG.log(System.Logger.Level.DEBUG, "the early address probe failed", failed);
             } finally {

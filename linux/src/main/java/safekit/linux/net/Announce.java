@@ -16,15 +16,17 @@ public final class Announce {
     /** Announces the address once on the interface, which should have it already. */
     public static void once(String interfaceName, InetAddress address) throws IOException {
         Interface link = Interfaces.read().required(interfaceName);
-        if (address instanceof Inet6Address) {
-            try (var socket = PacketSocket.open(link, PacketSocket.IPV6)) {
+        boolean six = address instanceof Inet6Address;
+        var socket = PacketSocket.open(link, six ? PacketSocket.IPV6 : PacketSocket.ARP);
+        try {
+            if (six) {
                 socket.send(NeighborFrame.announcement(link.mac(), address));
-            }
-        } else {
-            try (var socket = PacketSocket.open(link, PacketSocket.ARP)) {
+            } else {
                 socket.send(ArpFrame.announcingRequest(link.mac(), address));
                 socket.send(ArpFrame.announcingReply(link.mac(), address));
             }
+        } finally {
+            socket.closeInBackground(); // start_prim waits for the first announcement.
         }
     }
 

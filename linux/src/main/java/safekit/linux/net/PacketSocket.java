@@ -7,6 +7,7 @@ import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
 import safekit.linux.sys.CallFailed;
 import safekit.linux.sys.ColdCall;
+import safekit.linux.sys.Files;
 
 /**
  * Sends and receives whole Ethernet frames of one protocol on one interface. One thread at a time.
@@ -159,6 +160,15 @@ final class PacketSocket implements AutoCloseable {
             }
             throw failed;
         }
+    }
+
+    /**
+     * Closes the socket without waiting for the kernel, which lets an RCU grace period pass: 10 ms
+     * or more.
+     */
+    void closeInBackground() {
+        arena.close();
+        Thread.ofPlatform().daemon().name("close socket").start(() -> Files.close(descriptor));
     }
 
     @Override
