@@ -133,6 +133,13 @@ public final class ReplicatedDirectories implements Closeable {
         return selection.of(new HandleTree(trees));
     }
 
+    /** Prepares this process for a fast {@link #mount}; see {@link FuseMount#warmUp}. */
+    public void warmUp(FuseOptions options) {
+        if (!trees.isEmpty()) {
+            FuseMount.warmUp(trees.getFirst(), options);
+        }
+    }
+
     /**
      * Mounts all directories for the application. The sink of each is {@link
      * ReplicationEngine#sink}.

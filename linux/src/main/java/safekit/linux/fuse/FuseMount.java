@@ -119,6 +119,11 @@ public final class FuseMount implements Closeable {
         return mounted;
     }
 
+    /** Makes the first {@link #mount} of this process faster. Returns at once. */
+    public static void warmUp(LowerTree tree, FuseOptions options) {
+        Thread.ofPlatform().daemon().name("fuse warm-up").start(() -> WarmUp.run(tree, options));
+    }
+
     /**
      * Detaches dead mounts of ours at this directory: mounts whose process has ended, where every
      * access gives ENOTCONN. Other mounts stay.

@@ -51,18 +51,36 @@ final class Session {
         return first.descriptor();
     }
 
-    /** Starts the workers; returns when the kernel's first request is answered. */
+    /**
+     * Starts the workers, and returns when the kernel's first request is answered. The first worker
+     * is enough for that; the others follow in the background.
+     */
     void start(String name) throws IOException {
         var negotiated = new CountDownLatch(1);
-        startWorker(name + "-1", first, negotiated);
+        startWorker(name + "-1", first, () -> {}, negotiated);
         try {
             negotiated.await();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while mounting", e);
         }
-        for (int i = 2; i <= served.options.workers(); i++) {
-            startWorker(name + "-" + i, cloned(), new CountDownLatch(1));
+        while (channels.size() < served.options.workers()) {
+            channels.add(cloned());
+        }
+        startWorkersFrom(1, name);
+    }
+
+    /**
+     * Each worker starts the next one when it has its buffers. Clearing all buffers at the same
+     * time would take every CPU away from the rest of a takeover.
+     */
+    private void startWorkersFrom(int index, String name) {
+        if (index < channels.size()) {
+            startWorker(
+                    name + "-" + (index + 1),
+                    channels.get(index),
+                    () -> startWorkersFrom(index + 1, name),
+                    new CountDownLatch(1));
         }
     }
 
@@ -76,14 +94,17 @@ final class Session {
         channels.forEach(DeviceChannel::close);
     }
 
-    private void startWorker(String name, DeviceChannel channel, CountDownLatch firstAnswered) {
+    private void startWorker(
+            String name, DeviceChannel channel, Runnable ready, CountDownLatch firstAnswered) {
         Thread.ofPlatform()
                 .name(name)
                 .daemon()
                 .start(
                         () -> {
                             try {
-                                work(new Exchange(served, channel), channel, firstAnswered);
+                                var exchange = new Exchange(served, channel);
+                                ready.run();
+                                work(exchange, channel, firstAnswered);
                             } finally {
                                 firstAnswered.countDown();
                                 running.countDown();
@@ -127,9 +148,7 @@ final class Session {
             Files.close(descriptor);
             throw new IOException("/dev/fuse cannot be cloned: errno " + -result);
         }
-        var channel = new DeviceChannel(descriptor);
-        channels.add(channel);
-        return channel;
+        return new DeviceChannel(descriptor);
     }
 
     private static int openDevice() throws IOException {

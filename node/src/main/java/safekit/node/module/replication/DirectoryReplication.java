@@ -108,6 +108,7 @@ public final class DirectoryReplication implements Replication {
         }
         if (event instanceof Event.ControlHeard(long _, Control.Granted _)) {
             journal.ofTask(Message.REINTEGRATION_ENDED.line(policy));
+            served.warmUp(options); // From now on this node may take over.
         }
         if (event instanceof Event.ControlHeard(long _, Control control)
                 && (control instanceof Control.Granted || control instanceof Control.Held)) {
