@@ -38,6 +38,24 @@ class ObstaclesTest extends OnTwoNodes {
         node1.start().becomes("SECOND Ready");
     }
 
+    @Test
+    void a_secondary_does_not_take_a_virtual_ip_that_a_third_machine_has() {
+        pair.paired();
+        String address = pair.virtualAddress();
+        var third = pair.lab().client();
+        third.exec("ip", "addr", "add", address + "/32", "dev", "eth0").orThrow();
+        try {
+            node1.stop();
+            node2.logged("a virtual address cannot be taken: " + address + " is in use by <any>")
+                    .becomes("WAIT NotReady")
+                    .neverLogged(START_PRIM);
+        } finally {
+            third.exec("ip", "addr", "del", address + "/32", "dev", "eth0").orThrow();
+        }
+        node2.becomes("ALONE Ready").logged(START_PRIM);
+        node1.start().becomes("SECOND Ready");
+    }
+
     /** The address is removed as systemd-networkd does when it restarts. */
     @Test
     void a_virtual_address_that_another_program_removes_is_put_back() {
