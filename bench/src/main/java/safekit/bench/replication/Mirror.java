@@ -19,6 +19,7 @@ import safekit.lab.product.Pair;
  */
 public final class Mirror {
     private static final Duration TRANSITION = Duration.ofMinutes(10);
+    private static final Duration RESYNC = Duration.ofMinutes(30);
     private static final String MAIN = "safekit.node.module.Main";
 
     private final Release release;
@@ -39,8 +40,16 @@ public final class Mirror {
             for (String script : List.of("config", "prestart", "start_prim", "stop_prim")) {
                 write(node.host(), module.resolve("bin").resolve(script), "#!/bin/sh\nexit 0\n");
             }
-            write(node.host(), module.resolve("conf/userconfig.xml"), userconfig(rfs));
             node.sh("mkdir -p " + directory()).orThrow();
+        }
+        configure(rfs);
+    }
+
+    /** Configures the module on both nodes with these attributes of {@code <rfs>}. */
+    public void configure(String rfs) {
+        for (Node node : pair.nodes()) {
+            Path module = release.safe(node).resolve("modules").resolve(name);
+            write(node.host(), module.resolve("conf/userconfig.xml"), userconfig(rfs));
             order(node, "config", "-m", name);
         }
     }
@@ -80,6 +89,15 @@ public final class Mirror {
                 TRANSITION,
                 () -> state(node).equals(state));
         return this;
+    }
+
+    /**
+     * Waits until the module is SECOND Ready. Unlike {@link #becomes} it starts only one command,
+     * and so takes no CPU time from what is being measured.
+     */
+    public void awaitSecond(Node node) {
+        String[] line = release.line(node, "safekit", "waitstate", "SECOND", "-m", name, "-t", "0");
+        node.host().exec(RESYNC, line).orThrow();
     }
 
     /** The state as `<STATE> <Substate>`. */

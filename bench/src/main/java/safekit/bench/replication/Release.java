@@ -81,7 +81,7 @@ public record Release(Pair pair, String root) {
         return node.host().exec(COMMAND, line(node, "safekit", words));
     }
 
-    private String[] line(Node node, String program, String... words) {
+    String[] line(Node node, String program, String... words) {
         String file = safe(node).resolve(program).toString();
         var line = new ArrayList<>(List.of("env", "SAFEVAR=" + safevar(node), file));
         line.addAll(List.of(words));

@@ -2,12 +2,9 @@ package safekit.bench.resync;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import safekit.bench.inside.Inside;
 import safekit.bench.job.Damage;
-import safekit.bench.job.Scale;
-import safekit.bench.job.Turns;
 import safekit.bench.replication.Mirror;
 import safekit.bench.replication.Peaks;
 import safekit.bench.replication.Release;
@@ -85,27 +82,8 @@ final class Field {
         String name = mirror.directory().getFileName().toString();
         String below = "below/" + name;
         String remove = "rm -rf " + below + "/* " + below + "/.[a-z]*";
-        node.sh("mkdir -p below && mount --bind . below && " + remove + " && umount below")
+        node.sh("mkdir -p below && mount --bind . below && " + remove + " && umount below && sync")
                 .orThrow();
-    }
-
-    /** Measures writes of 4 KiB with fsync: their number per second, one sample per turn. */
-    List<Double> writes(Node node, Scale scale) {
-        String job = "write4k_fsync_1job";
-        List<String> line = Inside.worker(node.host(), Turns.class);
-        line.add(job);
-        line.addAll(scale.words());
-        line.add(mirror.directory().toString());
-        List<Double> rates = new ArrayList<>();
-        for (String row : run(node.host(), line).orThrow().out().lines().toList()) {
-            if (row.startsWith("!")) {
-                throw new AssertionError(row);
-            }
-            if (row.startsWith(job + " ")) {
-                rates.add(Double.parseDouble(row.substring(row.lastIndexOf(' ') + 1)));
-            }
-        }
-        return rates;
     }
 
     /**

@@ -1,9 +1,11 @@
 package safekit.bench.resync;
 
+import java.time.Duration;
+import java.time.LocalDateTime;
+import java.util.LinkedHashMap;
 import java.util.List;
 import safekit.bench.figures.Figure;
 import safekit.bench.figures.Report;
-import safekit.bench.job.Scale;
 import safekit.lab.product.Node;
 import safekit.lab.product.Pair;
 
@@ -17,7 +19,6 @@ public final class Resyncs {
     private static final String SMALL = "small.data";
     private static final String LARGE = "large.data";
     private static final String FILES = "files";
-    private static final String READY = "SECOND Ready";
 
     private final Report report;
     private final Field field;
@@ -31,20 +32,30 @@ public final class Resyncs {
     }
 
     /**
-     * Measures all cases. One case influences the next only by which node is primary at its end.
+     * Measures the first resync, and then the cases whose name begins with {@code only}. One case
+     * influences the next only by which node is primary at its end.
      */
-    public void run() {
+    public void run(String only) {
+        var cases = new LinkedHashMap<String, Runnable>();
+        cases.put("blocks_after_stop", this::blocksAfterStop);
+        cases.put("pieces_after_stop", this::piecesAfterStop);
+        cases.put("blocks_after_secondary_lost", this::blocksAfterSecondaryLost);
+        cases.put("blocks_after_primary_lost", this::blocksAfterPrimaryLost);
+        cases.put("files_after_stop", this::filesAfterStop);
+        cases.put("nothing_after_stop", this::nothingAfterStop);
+        cases.put("equal_content", this::equalContent);
+        cases.put("everything", this::everything);
+        cases.put("application", this::application);
+        List<String> chosen =
+                cases.keySet().stream().filter(name -> name.startsWith(only)).toList();
+        if (chosen.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "No case starts with `" + only + "`. Cases: " + cases.keySet());
+        }
+        cases.keySet().retainAll(chosen);
         try {
             prepare();
-            blocksAfterStop();
-            piecesAfterStop();
-            blocksAfterSecondaryLost();
-            blocksAfterPrimaryLost();
-            filesAfterStop();
-            nothingAfterStop();
-            equalContent();
-            everything();
-            beside();
+            cases.values().forEach(Runnable::run);
         } catch (AssertionError | RuntimeException failure) {
             System.err.println(field.mirror.describe());
             throw failure;
@@ -144,21 +155,33 @@ public final class Resyncs {
                         "everything_against_cp", "s", List.of(one.seconds()), List.of(copied)));
     }
 
-    /** Measures an application on the primary while everything is compared, and before. */
-    private void beside() {
+    /**
+     * Measures the mean rate of an application over a whole full resync to an empty node. It is
+     * compared with the rates on the lone node before and on the pair afterwards.
+     */
+    private void application() {
         Node alone = alone();
-        Node other = field.other(alone);
-        var scale = new Scale(4, 500, 16, 0);
-        List<Double> before = field.writes(alone, scale);
-        field.wipe(other);
-        field.begin(other, "second", "fullsync");
-        field.mirror.becomes(other, "SECOND Transient");
-        List<Double> during = field.writes(alone, scale);
-        if (field.mirror.state(other).equals(READY)) {
-            report.remark("the resynchronisation ended before the application did");
-        }
-        report.add(Figure.median("application_beside", "writes/s", during, before));
-        field.mirror.becomes(other, READY);
+        Node empty = field.other(alone);
+        field.mirror.configure("async='second' commit='sync'");
+        field.wipe(empty);
+        var time = Duration.ofSeconds(amounts.seconds());
+        var application = new Application(alone, field.mirror.directory().resolve("application"));
+        LocalDateTime warm = application.work(time);
+        LocalDateTime started = application.work(time);
+        field.begin(empty, "second", "fullsync");
+        field.mirror.awaitSecond(empty);
+        LocalDateTime paired = application.work(Duration.ZERO);
+        LocalDateTime ended = application.work(time);
+        WriteHistory writes = application.stop();
+        Stopwatch.Period resync =
+                Stopwatch.period(field.mirror.log(empty), Field.BEGINS, Field.ENDS);
+        List<Double> during = List.of(writes.rate(resync.from(), resync.to()));
+        List<Double> before = List.of(writes.rate(warm, started));
+        List<Double> after = List.of(writes.rate(paired, ended));
+        report.add(Figure.median("application_vs_alone", "writes/s", during, before));
+        report.add(Figure.median("application_vs_pair", "writes/s", during, after));
+        rate("application_resync_time", "s", resync.seconds());
+        rate("application_resync_rate", "MiB/s", total() / resync.seconds());
     }
 
     private int total() {

@@ -20,6 +20,17 @@ final class Stopwatch {
      * with {@code end}.
      */
     static double seconds(List<String> log, String begin, String end) {
+        return period(log, begin, end).seconds();
+    }
+
+    record Period(LocalDateTime from, LocalDateTime to) {
+        double seconds() {
+            return Duration.between(from, to).toNanos() / 1e9;
+        }
+    }
+
+    /** The dates of the two lines that {@link #seconds} uses. */
+    static Period period(List<String> log, String begin, String end) {
         int from = -1;
         for (int i = 0; i < log.size(); i++) {
             if (log.get(i).endsWith(begin)) {
@@ -29,7 +40,7 @@ final class Stopwatch {
         if (from >= 0) {
             for (String line : log.subList(from, log.size())) {
                 if (line.endsWith(end)) {
-                    return Duration.between(date(log.get(from)), date(line)).toNanos() / 1e9;
+                    return new Period(date(log.get(from)), date(line));
                 }
             }
         }

@@ -28,7 +28,7 @@ final class ResyncArea implements PairArea {
         Amounts amounts = request.quick() ? Amounts.QUICK : Amounts.FULL;
         report.remark("amounts: " + amounts);
         try (var _ = new Awake(report)) {
-            new Resyncs(report, pair, amounts).run();
+            new Resyncs(report, pair, amounts).run(request.only());
         }
     }
 }
