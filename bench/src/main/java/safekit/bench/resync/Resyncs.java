@@ -180,6 +180,12 @@ public final class Resyncs {
         List<Double> after = List.of(writes.rate(paired, ended));
         report.add(Figure.median("application_vs_alone", "writes/s", during, before));
         report.add(Figure.median("application_vs_pair", "writes/s", during, after));
+        report.add(
+                Figure.median(
+                        "application_median_second",
+                        "writes/s",
+                        writes.eachSecond(resync),
+                        writes.eachSecond(new Stopwatch.Period(warm, started))));
         rate("application_resync_time", "s", resync.seconds());
         rate("application_resync_rate", "MiB/s", total() / resync.seconds());
     }
