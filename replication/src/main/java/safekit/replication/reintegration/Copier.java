@@ -42,6 +42,12 @@ final class Copier implements AutoCloseable {
 
     private static final int WORKS = 16;
 
+    /**
+     * The resync stops yielding when the application has given it so many files to look at. Changes
+     * of names can add files without end, and a paced resync might never catch up with them.
+     */
+    private static final int MAX_ADDED = 1000;
+
     private final Sender sender;
     private final TreeAccess tree;
     private final Pieces pieces;
@@ -49,6 +55,8 @@ final class Copier implements AutoCloseable {
     private final OpenQuestions questions;
     private final FileCopy files;
     private final SmallFiles small;
+    private final Thread walker = Thread.currentThread();
+    private int addedByApplication;
     private final FileQueue unseen = new FileQueue();
     private final FileQueue directories = new FileQueue();
 
@@ -56,7 +64,8 @@ final class Copier implements AutoCloseable {
     private final FileSet gone = new FileSet();
 
     /**
-     * Prepares a copy.
+     * Prepares a copy that the calling thread runs. It yields to the application unless {@code
+     * reiallowedbw} sets its rate.
      *
      * @param trustedUntil seconds of the Unix epoch: of what the receiver has and what did not
      *     change here since, only the attributes are brought
@@ -71,7 +80,7 @@ final class Copier implements AutoCloseable {
         this.sender = sender;
         this.tree = tree;
         this.pieces = pieces;
-        readers = new Readers(sender, pieces, settings.readers());
+        readers = new Readers(sender, pieces, settings.readers(), settings.bytesPerSecond() == 0);
         questions = new OpenQuestions(settings.timeoutNanos());
         files = new FileCopy(sender, tree, pieces, readers, questions, settings, limit);
         small =
@@ -85,6 +94,10 @@ final class Copier implements AutoCloseable {
      */
     void unseen(FileId file) {
         unseen.add(file);
+        if (!Thread.currentThread().equals(walker) && ++addedByApplication >= MAX_ADDED) {
+            readers.stopYielding();
+        }
+        readers.wake();
     }
 
     /**
@@ -93,6 +106,12 @@ final class Copier implements AutoCloseable {
      */
     void answered(Signal.Differences answer) {
         questions.answered(answer);
+        readers.wake();
+    }
+
+    /** Called when the session ends, so that waiting threads see it. The caller holds the lock. */
+    void sessionEnds() {
+        readers.wake();
     }
 
     /** What this reintegration has sent and compared so far. */
@@ -115,6 +134,7 @@ final class Copier implements AutoCloseable {
                 drain();
                 names = false;
             }
+            readers.yieldToApplication();
             switch (work) {
                 case ResyncPlan.Everything e -> throw new IOException("not a plan of pieces");
                 case ResyncPlan.OneName(var entry) -> name(entry);
@@ -158,6 +178,7 @@ final class Copier implements AutoCloseable {
             sort();
             Optional<FileId> next = directories.takeLast();
             if (next.isPresent()) {
+                readers.yieldToApplication();
                 list(next.get());
             } else {
                 readers.await(() -> !unseen.isEmpty() || idle());

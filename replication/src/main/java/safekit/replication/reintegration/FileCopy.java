@@ -140,7 +140,7 @@ final class FileCopy {
     void done(CopyWork.File file) {
         count.done();
         file.done.run();
-        sender.changed.signalAll();
+        readers.wake();
     }
 
     private void locked(Runnable action) {

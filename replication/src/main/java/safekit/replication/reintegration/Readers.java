@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import safekit.core.replication.ResyncPacer;
 import safekit.replication.primary.Sender;
 import safekit.replication.settings.Fatal;
 
@@ -19,15 +20,36 @@ public final class Readers implements AutoCloseable {
     private final Pieces pieces;
     private final ArrayDeque<CopyWork.Work> urgent = new ArrayDeque<>();
     private final ArrayDeque<CopyWork.Work> later = new ArrayDeque<>();
+    private final ResyncPacer pacer;
+
+    /**
+     * Separate from the sender's condition, which every change of the application signals: that
+     * would wake all idle threads of the resync for each write.
+     */
+    private final java.util.concurrent.locks.Condition changed;
+
+    private boolean paced;
     private int running;
     private boolean ended;
     private @Nullable IOException failure;
     private boolean cancelled;
 
-    /** Starts this number of reader threads. */
-    Readers(Sender sender, Pieces pieces, int threads) {
+    /**
+     * Starts this number of reader threads.
+     *
+     * @param paced whether they pause for a busy application
+     */
+    Readers(Sender sender, Pieces pieces, int threads, boolean paced) {
         this.sender = sender;
         this.pieces = pieces;
+        this.paced = paced;
+        changed = sender.lock.newCondition();
+        sender.lock.lock();
+        try {
+            pacer = new ResyncPacer(System.nanoTime(), sender.changeLocks.begun());
+        } finally {
+            sender.lock.unlock();
+        }
         for (int i = 0; i < threads; i++) {
             Thread.ofPlatform().daemon().name("replication reads " + i).start(this::work);
         }
@@ -39,13 +61,13 @@ public final class Readers implements AutoCloseable {
      */
     void first(CopyWork.Work work) {
         urgent.add(work);
-        sender.changed.signalAll();
+        wake();
     }
 
     /** Adds a single piece that goes before all others. The caller holds the lock. Never waits. */
     void first(CopyWork.Piece piece) {
         urgent.addFirst(once(piece));
-        sender.changed.signalAll();
+        wake();
     }
 
     private static CopyWork.Work once(CopyWork.Piece piece) {
@@ -63,7 +85,7 @@ public final class Readers implements AutoCloseable {
      */
     void add(CopyWork.Work work) {
         later.add(work);
-        sender.changed.signalAll();
+        wake();
     }
 
     /** How much work still has pieces that have not begun. The caller holds the lock. */
@@ -88,6 +110,42 @@ public final class Readers implements AutoCloseable {
         pieces.alive(true);
     }
 
+    /** Ends the pauses for the rest of this resync. The caller holds the lock. */
+    void stopYielding() {
+        paced = false;
+    }
+
+    /** Pauses while it is the application's turn. The caller holds neither the lock nor a hold. */
+    void yieldToApplication() throws IOException, Cancelled {
+        long pause;
+        sender.lock.lock();
+        try {
+            pause = paced ? pacer.pause(System.nanoTime(), sender.changeLocks.begun()) : 0;
+        } finally {
+            sender.lock.unlock();
+        }
+        pieces.pause(pause);
+    }
+
+    /**
+     * Must be called when something changes that a caller of {@link #await} may wait for. The
+     * caller holds the lock.
+     */
+    void wake() {
+        changed.signalAll();
+    }
+
+    // The callers loop: each looks at its own condition.
+    @SuppressWarnings("WaitNotInLoop")
+    private void awaitWake() {
+        try {
+            long _ = changed.awaitNanos(LOOK);
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+            cancelled = true;
+        }
+    }
+
     /** A condition for which {@link #await} waits. */
     public interface Condition {
         boolean holds() throws IOException;
@@ -104,7 +162,7 @@ public final class Readers implements AutoCloseable {
         try {
             check();
             while (!condition.holds()) {
-                boolean _ = sender.await(System.nanoTime() + LOOK);
+                awaitWake();
                 check();
             }
         } finally {
@@ -127,6 +185,7 @@ public final class Readers implements AutoCloseable {
         IOException failed = null;
         boolean over = false;
         try {
+            yieldToApplication();
             piece.run();
         } catch (IOException broken) {
             failed = broken;
@@ -138,7 +197,7 @@ public final class Readers implements AutoCloseable {
             running--;
             failure = failure == null ? failed : failure;
             cancelled |= over;
-            sender.changed.signalAll();
+            wake();
         } finally {
             sender.lock.unlock();
         }
@@ -153,7 +212,7 @@ public final class Readers implements AutoCloseable {
                     running++;
                     return piece;
                 }
-                boolean _ = sender.await(System.nanoTime() + LOOK);
+                awaitWake();
             }
             return null;
         } finally {
@@ -167,7 +226,7 @@ public final class Readers implements AutoCloseable {
             return piece == null ? next(later) : piece;
         } catch (IOException failed) {
             failure = failed;
-            sender.changed.signalAll();
+            wake();
             return null;
         }
     }
@@ -180,7 +239,7 @@ public final class Readers implements AutoCloseable {
                 from.addFirst(work);
                 return piece;
             }
-            sender.changed.signalAll();
+            wake();
         }
         return null;
     }
@@ -193,7 +252,7 @@ public final class Readers implements AutoCloseable {
             ended = true;
             urgent.clear();
             later.clear();
-            sender.changed.signalAll();
+            wake();
         } finally {
             sender.lock.unlock();
         }

@@ -158,6 +158,9 @@ public final class Reintegration {
     /** Called when the session is over. The caller holds the sender's lock. */
     public void end() {
         session = 0;
+        if (copier != null) {
+            copier.sessionEnds();
+        }
         copier = null;
         sender.quiescing(false); // Who wanted it finds its session over.
     }

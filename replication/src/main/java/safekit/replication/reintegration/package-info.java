@@ -15,7 +15,8 @@
  *   <li>{@code DirectoryListing}, {@code SmallFiles}, {@code FileCopy}, {@code ZoneWork}: names,
  *       small files, large ones by zones
  *   <li>{@code Pieces} hold still what they read and send; {@code Readers}, {@code OpenQuestions},
- *       {@code Refinement}, {@code BandwidthLimit}
+ *       {@code Refinement}, {@code BandwidthLimit}; the readers pause for a busy application
+ *       ({@code ResyncPacer})
  *   <li>{@code CopyMeter}, {@code CopyEstimator}: how far it is, what there is to do
  * </ul>
  */
