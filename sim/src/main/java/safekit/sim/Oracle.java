@@ -61,6 +61,9 @@ final class Oracle {
         /** One bit for each node on which a power cut may have taken the write. */
         int doubtful;
 
+        /** The same for a write that both disks had synced by then. */
+        private int cutWhileSafe;
+
         Write(int block, int parent, int node, int file) {
             this.block = block;
             this.parent = parent;
@@ -312,6 +315,7 @@ final class Oracle {
     void wentBack(Host host, long then) {
         Host peer = world.peer(host);
         boolean whole = peer.disk.tuple.consistent();
+        boolean unnoticed = host.disk.tuple.steps() >= peer.disk.tuple.peerSteps();
         for (int number = 1; number < writes.size(); number++) {
             Write write = writes.get(number);
             write.unsynced(host.index, then);
@@ -320,6 +324,12 @@ final class Oracle {
             }
             write.forgotten |= write.node == host.index && write.acknowledgedAt > then;
             boolean here = holds(host.disk.memory[write.block], number);
+            if (unnoticed && !here && write.safe && write.safeOnlyOn < 0) {
+                write.safe = false; // No rule can know that this disk has lost the fsync.
+                if ((write.cutWhileSafe & (1 << peer.index)) != 0) {
+                    doubt(write, peer);
+                }
+            }
             boolean there =
                     holds(peer.disk.memory[write.block], number) || peer.data.queued(number);
             if (write.acknowledged && !here) {
@@ -366,6 +376,8 @@ final class Oracle {
             doubt(write, host);
         } else if (write.safeOnlyOn == 1 - host.index) {
             write.otherMayLack = true;
+        } else if (write.safeOnlyOn < 0) {
+            write.cutWhileSafe |= 1 << host.index;
         }
     }
 
@@ -396,6 +408,7 @@ final class Oracle {
                     && holds(b.disk.durable[write.block], number)) {
                 write.doubtful = 0;
                 write.otherMayLack = false;
+                write.cutWhileSafe = 0;
                 write.safeOnlyOn = -1;
             }
         }
