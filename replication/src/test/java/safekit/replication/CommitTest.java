@@ -108,6 +108,9 @@ class CommitTest {
         Future<List<String>> syncs = waitingSyncs();
         stall.countDown();
         assertThat(returns(syncs)).allMatch(line -> line.endsWith(" 0"));
+        assertThat(pair.primary.replication.figures().answered())
+                .as("latencies")
+                .isGreaterThanOrEqualTo(WAYS);
         pair.takeOver();
         assertThat(pair.primary.directory.resolve("directory/renamed")).exists();
         for (String line : syncs.get()) {

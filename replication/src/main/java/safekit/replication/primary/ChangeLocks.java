@@ -24,8 +24,11 @@ public final class ChangeLocks {
         /** The number of the operation, when it was sent before the change is made; else 0. */
         long sequence;
 
-        /** For an fsync, the early changes that it waits for. */
+        /** For an fsync, the early changes that it waits for; 0 when all are confirmed. */
         long barrier;
+
+        /** When an fsync with a barrier began. */
+        long begun;
 
         @Nullable OperationsInFlight flight;
 

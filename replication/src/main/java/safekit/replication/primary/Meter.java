@@ -2,6 +2,7 @@ package safekit.replication.primary;
 
 import java.util.concurrent.TimeUnit;
 import safekit.core.replication.Latencies;
+import safekit.core.replication.Outstanding;
 import safekit.replication.settings.Figures;
 import safekit.replication.stream.Traffic;
 
@@ -33,6 +34,7 @@ public final class Meter {
         sender.lock.lock();
         try {
             Latencies took = sender.latencies();
+            Outstanding outstanding = sender.flight().outstanding();
             var figures =
                     new Figures(
                             rates[0],
@@ -43,8 +45,9 @@ public final class Meter {
                             took.quantile(0.5),
                             took.quantile(0.99),
                             sender.unsentBytes,
-                            sender.flight().outstanding().unconfirmedBytes(),
-                            TimeUnit.NANOSECONDS.toMillis(sender.unconfirmedNanos()));
+                            outstanding.unconfirmedBytes(),
+                            TimeUnit.NANOSECONDS.toMillis(
+                                    outstanding.unconfirmedNanos(sender.now())));
             sender.unsentBytes = 0;
             took.clear();
             return figures;

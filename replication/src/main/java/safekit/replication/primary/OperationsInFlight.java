@@ -25,7 +25,7 @@ public final class OperationsInFlight {
     private final @Nullable Reply[] replies = new Reply[CAPACITY];
     private final ArrayDeque<WaitingSync> syncs = new ArrayDeque<>();
 
-    private record WaitingSync(long barrier, Reply reply) {}
+    private record WaitingSync(long barrier, long begun, Reply reply) {}
 
     /**
      * Begins with no operation in flight.
@@ -52,8 +52,8 @@ public final class OperationsInFlight {
     }
 
     /** Called when this node has done an fsync that waits for this {@link Outstanding#barrier}. */
-    void synced(long barrier, Reply reply) {
-        syncs.add(new WaitingSync(barrier, reply));
+    void synced(long barrier, long begun, Reply reply) {
+        syncs.add(new WaitingSync(barrier, begun, reply));
     }
 
     /** Whether the reply to this operation is still held back. */
@@ -68,6 +68,7 @@ public final class OperationsInFlight {
             WaitingSync sync = syncs.remove();
             if (outstanding.passed(sync.barrier())) {
                 answers.add(sync.reply(), 0);
+                latencies.record(TimeUnit.NANOSECONDS.toMicros(clock.getAsLong() - sync.begun()));
             } else if (outstanding.rule() == Outstanding.Rule.NOTHING) {
                 answers.add(sync.reply(), EIO);
             } else {

@@ -290,7 +290,9 @@ public final class Primary {
      * too. Otherwise it waits only for the changes that were answered early.
      */
     private void sync(ChangeLocks.One one, Change change) {
-        one.barrier = sender.flight().outstanding().barrier();
+        Outstanding outstanding = sender.flight().outstanding();
+        one.barrier = outstanding.passed(outstanding.barrier()) ? 0 : outstanding.barrier();
+        one.begun = sender.now();
         if (sender.forwards() && !settings.acknowledgeOnReceipt()) {
             boolean known = sender.known.has(one.file);
             one.sequence = sender.beginSync(known);
@@ -366,12 +368,10 @@ public final class Primary {
             }
         } else if (changed.change().kind != Change.Kind.SYNC) {
             one.answers.add(reply, over ? EIO : 0);
-        } else if (flight.outstanding().passed(one.barrier)) {
-            one.answers.add(reply, 0);
-        } else if (over) {
-            one.answers.add(reply, EIO);
+        } else if (one.barrier == 0 || over) {
+            one.answers.add(reply, flight.outstanding().passed(one.barrier) ? 0 : EIO);
         } else {
-            flight.synced(one.barrier, reply);
+            flight.synced(one.barrier, one.begun, reply);
         }
     }
 

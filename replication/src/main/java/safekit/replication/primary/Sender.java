@@ -242,9 +242,9 @@ public final class Sender {
         return flight.outstanding().beginSync(clock.getAsLong(), bothDisks);
     }
 
-    /** The age of the oldest change that is answered and not confirmed. */
-    long unconfirmedNanos() {
-        return flight.outstanding().unconfirmedNanos(clock.getAsLong());
+    /** The time, on the clock by which changes are timed. */
+    long now() {
+        return clock.getAsLong();
     }
 
     /**
