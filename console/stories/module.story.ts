@@ -29,6 +29,7 @@ test('the timeline explains a switchover and leads to the log', async ({ page })
   await expect(causes).toContainText('swap');
   await review(page, 'module-timeline');
 
+  await expect(page.getByRole('button', { name: 'node2 became Primary (PRIM) at' })).toBeVisible();
   await page.getByRole('link', { name: 'Log of node2 at' }).first().click();
   await expect(page.getByRole('region', { name: 'Selected line' })).toContainText('PRIM Ready');
   await expect(page.locator('tr[aria-current]')).toBeInViewport();

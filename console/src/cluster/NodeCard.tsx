@@ -38,12 +38,14 @@ export function NodeCard({ node, layout, applied, silence }: Props) {
     queryFn: () => result(api(isConnected ? undefined : node).GET('/level')),
     enabled: !silence,
   });
+  // The rows keep their place while they load, so that the cards below do not move.
+  const pending = level.isLoading ? '…' : undefined;
   const facts = [
     ...layout.lans.map(({ name, addresses }) => [t('home.lan', { name }), own(addresses, node)]),
-    [t('home.host'), level.data?.host],
-    [t('home.os'), level.data?.os],
-    [t('home.version'), level.data?.version],
-    [t('home.license'), level.data?.license],
+    [t('home.host'), level.data?.host ?? pending],
+    [t('home.os'), level.data?.os ?? pending],
+    [t('home.version'), level.data?.version ?? pending],
+    [t('home.license'), level.data?.license ?? pending],
   ].filter(([, value]) => value);
   return (
     <Card component="section" aria-label={node} isCompact>

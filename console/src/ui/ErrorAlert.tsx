@@ -61,11 +61,13 @@ function Details({ error }: { error: Error }) {
 function withCommands(text: string, [command, ...others]: string[]): ReactNode {
   const start = command ? text.indexOf(command) : -1;
   if (!command || start < 0) return text && sentence(text);
+  // The box separates the command already, and a comma after it could begin a line.
+  const rest = text.slice(start + command.length).replace(/^,/, '');
   return (
     <>
       {text.slice(0, start)}
       <Command text={command} />
-      {withCommands(text.slice(start + command.length), others)}
+      {withCommands(rest, others)}
     </>
   );
 }

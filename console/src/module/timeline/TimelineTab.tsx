@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api, result } from '../../api/client';
 import type { Schema } from '../../api/types';
+import type { ClusterEvent } from '../../live/cluster';
 import { useLiveQuery } from '../../live/hooks';
 import { formatDuration } from '../../ui/format';
 import { sentence } from '../../ui/text';
@@ -16,6 +17,14 @@ import './timeline.css';
 
 const FIRST_LIMIT = 50;
 const MAX_LIMIT = 1000;
+
+/** The key of the log message "Local state". */
+const LOCAL_STATE = 512;
+
+/** The timeline is read from the log, so it also follows the log line of a new state. */
+function isStateChange({ type, key }: ClusterEvent): boolean {
+  return type === 'STATE' || (type === 'LOG' && key === LOCAL_STATE);
+}
 
 export function TimelineTab() {
   const { t } = useTranslation('module');
@@ -30,7 +39,7 @@ export function TimelineTab() {
       placeholderData: keepPreviousData,
       gcTime: 0,
     },
-    (event) => event.type === 'NODE' || (event.type === 'STATE' && event.module === module),
+    (event) => event.type === 'NODE' || (event.module === module && isStateChange(event)),
   );
   return (
     <>
