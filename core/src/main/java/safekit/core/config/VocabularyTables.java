@@ -24,7 +24,7 @@ final class VocabularyTables {
             safe/service/heart|||yes|failure detection between the two nodes
             safe/service/heart@port|1 to 65535|8887 + *n*|yes|UDP port of all heartbeats
             safe/service/heart@pulse|time in ms|700ms|yes|interval between heartbeats
-            safe/service/heart@timeout|time in ms|30000ms|yes|a heartbeat is down when nothing has been received for this long. When all heartbeats are down, the other node is considered failed. A value below three pulses causes a warning
+            safe/service/heart@timeout|time in ms|30000ms|yes|a heartbeat is down when nothing has been received for this long. When all heartbeats are down, the other node is considered failed. A secondary suspects a failure after three missed pulses (at most a third of the timeout), and takes over one timeout later. A value below three pulses causes a warning
             safe/service/heart/heartbeat|||yes|one for each network between the nodes; use two networks if possible
             safe/service/heart/heartbeat@ident|name|that of `name`|yes|names the resource `heartbeat.<ident>`. `flow`: replication uses this network
             safe/service/heart/heartbeat@name|text|required|yes|a lan in cluster.xml

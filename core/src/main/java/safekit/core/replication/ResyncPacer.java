@@ -1,6 +1,6 @@
 package safekit.core.replication;
 
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 
 /**
  * Decides when a resync pauses so that a busy application keeps most of its throughput. The resync
@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
  * <p>Times are nanoseconds of a monotonic clock. Single-threaded.
  */
 public final class ResyncPacer {
-    private static final long SLICE = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long PAUSE_PER_CHANGE = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final long SLICE = Duration.ofMillis(100).toNanos();
+    private static final long PAUSE_PER_CHANGE = Duration.ofMillis(2).toNanos();
     private static final long MAX_PAUSE = 4 * SLICE;
 
     private long sliceStart;
