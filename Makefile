@@ -45,7 +45,7 @@ help:
 	@echo "make bench    figures and their baselines: AREA=console, failover, farm, footprint, replication, resync, sim, web; QUICK=1; for replication ONLY=jobs TARGETS=alone,sync BEFORE=commit"
 	@echo "make soak     what CI runs small at its full size, hours: SEEDS=200000 DAYS=500 ROUNDS=100 OPERATIONS=1000000"
 	@echo "make days     days of a random administrator, a part of soak: DAYS=500 from SEED=1 on PAIRS=10, or ONLY=7,9"
-	@echo "make sim      simulation: SEEDS=100000, or SEED=7 to replay one with its trace, STEPS=3,8 of it; COMMIT=write or sync"
+	@echo "make sim      simulation: SEEDS=100000, or SEED=7 to replay one with its trace, STEPS=3,8 of it; COMMIT=write or sync; WITH=arbiter or fencing"
 
 test: UNIT_OPTIONS = $(UNIT_QUICK)
 test: LAB_OPTIONS = $(LAB_QUICK)
@@ -185,7 +185,7 @@ classes:
 	$(MVN) compile -pl sim -am
 
 sim: classes
-	$(SIM) $(if $(SEED),--seed $(SEED) $(STEPS:%=--steps %),--seeds $(or $(SEEDS),10000)) $(COMMIT:%=--commit %)
+	$(SIM) $(if $(SEED),--seed $(SEED) $(STEPS:%=--steps %),--seeds $(or $(SEEDS),10000)) $(COMMIT:%=--commit %) $(WITH:%=--%)
 
 clean:
 	$(MVN) clean

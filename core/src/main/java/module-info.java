@@ -40,6 +40,7 @@ module safekit.core {
     exports safekit.core.metrics;
     exports safekit.core.mirror;
     exports safekit.core.notification;
+    exports safekit.core.protection;
     exports safekit.core.quarantine;
     exports safekit.core.replication;
     exports safekit.core.script;

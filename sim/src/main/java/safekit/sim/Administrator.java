@@ -93,7 +93,11 @@ final class Administrator {
         world.trace(() -> "N" + host.index + " HAS TIMEOUT " + timeout);
         var hearing =
                 new Settings.Hearing(
-                        world.pulseNanos, timeout, List.of(timeout, timeout), Network.LANS);
+                        world.pulseNanos,
+                        timeout,
+                        List.of(timeout, timeout),
+                        Network.LANS,
+                        world.protection);
         host.raise(now -> new Event.HeartSet(now, hearing));
     }
 

@@ -55,6 +55,8 @@ final class Edge {
             case Effect.Retire _ -> host.data.retire();
             case Effect.Reopen _ -> host.data.reopen();
             case Effect.TestWitness(long token) -> witness(token);
+            case Effect.TellArbiter(var request) -> world.referee.tell(host, request);
+            case Effect.FencePeer(long token) -> world.referee.fence(host, token);
             case Effect.Run run -> run(run);
             case Effect.KillScript _ -> host.application().killed();
             case Effect.AnnounceAddresses _ -> world.announcer = host.index;

@@ -164,7 +164,7 @@ final class Host {
 
     /** Applies other heartbeats, whether the module runs or not. */
     void hearsAs(Settings.Hearing hearing) {
-        settings = World.with(settings, hearing);
+        settings = settings.with(hearing);
         for (int lan = 0; lan < Network.LANS.size(); lan++) {
             boolean used = hearing.lanIdents().contains(Network.LANS.get(lan));
             world.network.lanUsed[lan][index] = used;

@@ -7,13 +7,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import safekit.core.mirror.SafetyRule;
+import safekit.core.generation.SafetyRule;
+import safekit.core.protection.Protection;
 
 /**
  * The command of {@code make sim}. Options: {@code --seeds N}, {@code --from S}, {@code --seed S}
  * (one seed with its trace), {@code --steps 3,8} (only these of it), {@code --without RULE}, {@code
  * --without-data} (a module that replicates nothing), {@code --commit write|sync} (otherwise each
- * seed draws its mode), {@code --first} (stop at the first violation), {@code --hash}.
+ * seed draws its mode), {@code --arbiter}, {@code --fencing}, {@code --first} (stop at the first
+ * violation), {@code --hash}.
  */
 public final class Main {
     private Main() {}
@@ -28,6 +30,7 @@ public final class Main {
         boolean data = true;
         String steps = "";
         Commit commit = Commit.DRAWN;
+        Protection.Kind protection = Protection.Kind.NONE;
         List<SafetyRule> removed = new ArrayList<>();
         for (int i = 0; i < arguments.length; i++) {
             switch (arguments[i]) {
@@ -41,6 +44,8 @@ public final class Main {
                 case "--without" -> removed.add(SafetyRule.valueOf(arguments[++i]));
                 case "--without-data" -> data = false;
                 case "--commit" -> commit = commit(arguments[++i]);
+                case "--arbiter" -> protection = Protection.Kind.ARBITER;
+                case "--fencing" -> protection = Protection.Kind.FENCING;
                 case "--first" -> first = true;
                 case "--hash" -> hash = true;
                 default -> {
@@ -49,7 +54,7 @@ public final class Main {
                 }
             }
         }
-        var options = new SimulationOptions(one, removed, List.of(), data, commit);
+        var options = new SimulationOptions(one, removed, List.of(), data, commit, protection);
         System.exit(one ? replay(from, steps, options, hash) : many(from, seeds, options, first));
     }
 
@@ -108,11 +113,17 @@ public final class Main {
         examples.forEach(
                 (kind, seed) ->
                         System.out.printf(
-                                "%d x %s (replay: make sim SEED=%d COMMIT=%s STEPS=%s)%n",
+                                "%d x %s (replay: make sim SEED=%d COMMIT=%s%s STEPS=%s)%n",
                                 kinds.get(kind),
                                 kind,
                                 seed,
                                 options.commit().of(seed).name().toLowerCase(Locale.ROOT),
+                                options.protection() == Protection.Kind.NONE
+                                        ? ""
+                                        : " WITH="
+                                                + options.protection()
+                                                        .name()
+                                                        .toLowerCase(Locale.ROOT),
                                 fewestSteps(seed, options)));
         return kinds.isEmpty() ? 0 : 1;
     }

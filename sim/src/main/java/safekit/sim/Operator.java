@@ -61,13 +61,21 @@ final class Operator {
 
     private Settings.Hearing timeout(long timeout) {
         return new Settings.Hearing(
-                world.pulseNanos, timeout, List.of(timeout, timeout), Network.LANS);
+                world.pulseNanos,
+                timeout,
+                List.of(timeout, timeout),
+                Network.LANS,
+                world.protection);
     }
 
     private Settings.Hearing lans(List<String> idents) {
         long timeout = world.timeoutNanos;
         return new Settings.Hearing(
-                world.pulseNanos, timeout, idents.stream().map(_ -> timeout).toList(), idents);
+                world.pulseNanos,
+                timeout,
+                idents.stream().map(_ -> timeout).toList(),
+                idents,
+                world.protection);
     }
 
     /**

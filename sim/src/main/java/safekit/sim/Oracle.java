@@ -175,7 +175,8 @@ final class Oracle {
     }
 
     private boolean excused(Write write) {
-        boolean split = world.witness == 0 && splitSince >= 0 && write.acknowledgedAt >= splitSince;
+        boolean unprotected = world.witness == 0 && !world.protection.isOn();
+        boolean split = unprotected && splitSince >= 0 && write.acknowledgedAt >= splitSince;
         boolean forced = forcedSince >= 0 && write.acknowledgedAt >= forcedSince;
         return split || forced;
     }
@@ -426,6 +427,10 @@ final class Oracle {
         }
         Tuple s = a.disk.tuple;
         Tuple p = b.disk.tuple;
+        boolean bothSole = s.standing() == Standing.SOLE && p.standing() == Standing.SOLE;
+        if (bothSole && world.protection.isOn() && forcedSince < 0 && !older[0] && !older[1]) {
+            broken("P1 both nodes have gone on alone");
+        }
         boolean whole = s.consistent() && p.consistent();
         boolean known = !changed(a) && !changed(b) && !older[0] && !older[1];
         if (s.id() == p.id() && s.id() != 0 && whole && known) {
@@ -500,7 +505,7 @@ final class Oracle {
             return; // Without data a node that hears nobody may serve.
         } else if (older[0] || older[1]) {
             return; // A disk that went back may say that its node was alone, and nobody objects.
-        } else if (world.witness != 0 && forcedSince < 0) {
+        } else if (world.witness != 0 && forcedSince < 0 && !world.protection.isOn()) {
             broken("D3 two servers with a one-sided witness");
         } else if (!hearing && splitSince < 0 && forcedSince < 0 && world.bothAlone()) {
             broken("D3 two servers without a total cut");

@@ -3,11 +3,12 @@ package safekit.sim;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import safekit.core.generation.SafetyRule;
 import safekit.core.mirror.Command;
 import safekit.core.mirror.Order;
 import safekit.core.mirror.Phase;
-import safekit.core.mirror.SafetyRule;
 import safekit.core.mirror.Settings.Preferred;
+import safekit.core.protection.Protection;
 import safekit.sim.chance.Draw;
 import safekit.sim.disk.DataRule;
 import safekit.sim.network.Network;
@@ -45,8 +46,16 @@ final class Scenario {
 
     /** A pair with {@code commit="sync"} whose replication does not obey these rules. */
     static Scenario commitSync(long seed, List<DataRule> removed) {
-        var options = new SimulationOptions(true, List.of(), removed, true, Commit.SYNC);
+        var options = new SimulationOptions(true, List.of(), removed, true).with(Commit.SYNC);
         return new Scenario(seed, options, false, Preferred.ALONE);
+    }
+
+    /** A pair with an arbiter or fencing, whose lock is free. */
+    static Scenario protectedBy(Protection.Kind kind, long seed, List<SafetyRule> removed) {
+        var options = SimulationOptions.without(true, removed).with(kind);
+        var scenario = new Scenario(seed, options, false, Preferred.ALONE);
+        scenario.pass(scenario.timeouts(1));
+        return scenario;
     }
 
     /** A pair with {@code defaultprim="lastprim"}. */
@@ -95,6 +104,10 @@ final class Scenario {
 
     Host second() {
         return second;
+    }
+
+    Referee referee() {
+        return world.referee;
     }
 
     Administrator administrator() {

@@ -38,6 +38,7 @@ public final class Simulation {
     private final Draw storage;
     private final boolean disksHang;
     private final Draw workload = new Draw(1);
+    private final Draw thirdHost = new Draw(1);
 
     /** The sources from which a step draws what it does. */
     private final List<Draw> choices = new ArrayList<>();
@@ -63,6 +64,7 @@ public final class Simulation {
         storage = new Draw(seed);
         choices.add(storage);
         choices.add(workload);
+        choices.add(thirdHost);
         disksHang = world.administered && seed % 5 < 2;
     }
 
@@ -177,6 +179,9 @@ public final class Simulation {
             if (disksHang) {
                 world.hosts[storage.below(2)].hanging.something(storage);
             }
+            if (world.protection.isOn()) {
+                world.referee.something(thirdHost);
+            }
             pass(schedule.gap());
             if (paired()) {
                 clientsFindPrimary();
@@ -185,7 +190,17 @@ public final class Simulation {
         if (!fine()) {
             return false;
         }
-        return healAll();
+        return healAll() || (world.protection.isOn() && loseOneMore());
+    }
+
+    /** Plays one more loss on the healed pair, and heals again. */
+    private boolean loseOneMore() {
+        pass(world.timeoutNanos);
+        if (!fine() || !paired()) {
+            return false; // It is swapping its roles.
+        }
+        new Losses(world).playOne(thirdHost);
+        return fine() && healAll();
     }
 
     private boolean fine() {
@@ -221,6 +236,7 @@ public final class Simulation {
         world.healed = true;
         world.network.lossy = false;
         world.network.heal();
+        world.referee.repair();
         world.network.flush(0);
         world.network.flush(1);
         for (Host host : world.hosts) {
@@ -237,6 +253,7 @@ public final class Simulation {
         operator.finishes();
         for (int turn = 0; turn < 60 && fine(); turn++) {
             for (Host host : world.hosts) {
+                host.powerOn(); // A late fence agent may have switched it off.
                 replaceDegraded(host);
                 administrator.finishes();
                 host.start(Order.by("root", Command.start), false);

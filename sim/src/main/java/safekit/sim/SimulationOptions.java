@@ -1,7 +1,8 @@
 package safekit.sim;
 
 import java.util.List;
-import safekit.core.mirror.SafetyRule;
+import safekit.core.generation.SafetyRule;
+import safekit.core.protection.Protection;
 import safekit.sim.disk.DataRule;
 
 /**
@@ -12,16 +13,19 @@ import safekit.sim.disk.DataRule;
  * @param removedFromData rules that the simulated replication does not obey
  * @param replicated whether the module has {@code <rfs>}; without it nothing is written
  * @param commit the {@code <rfs commit>} of the module
+ * @param protection whether the module has an arbiter or fencing
  */
 public record SimulationOptions(
         boolean trace,
         List<SafetyRule> removed,
         List<DataRule> removedFromData,
         boolean replicated,
-        Commit commit) {
+        Commit commit,
+        Protection.Kind protection) {
     /** The product as it is. */
     public static final SimulationOptions PRODUCT =
-            new SimulationOptions(false, List.of(), List.of(), true, Commit.DRAWN);
+            new SimulationOptions(
+                    false, List.of(), List.of(), true, Commit.DRAWN, Protection.Kind.NONE);
 
     /** Options with {@code commit="write"}. */
     public SimulationOptions(
@@ -29,12 +33,18 @@ public record SimulationOptions(
             List<SafetyRule> removed,
             List<DataRule> removedFromData,
             boolean replicated) {
-        this(trace, removed, removedFromData, replicated, Commit.WRITE);
+        this(trace, removed, removedFromData, replicated, Commit.WRITE, Protection.Kind.NONE);
     }
 
     /** The same options with another mode. */
     public SimulationOptions with(Commit other) {
-        return new SimulationOptions(trace, removed, removedFromData, replicated, other);
+        return new SimulationOptions(
+                trace, removed, removedFromData, replicated, other, protection);
+    }
+
+    /** The same options with another protection. */
+    public SimulationOptions with(Protection.Kind other) {
+        return new SimulationOptions(trace, removed, removedFromData, replicated, commit, other);
     }
 
     /** The product without these rules. */

@@ -3,10 +3,11 @@ package safekit.sim;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import safekit.core.generation.SafetyRule;
 import safekit.core.generation.Tuple;
 import safekit.core.mirror.Phase;
-import safekit.core.mirror.SafetyRule;
 import safekit.core.mirror.Settings;
+import safekit.core.protection.Protection;
 import safekit.core.replication.CommitWindow;
 import safekit.sim.chance.Agenda;
 import safekit.sim.chance.Draw;
@@ -14,8 +15,8 @@ import safekit.sim.disk.DataRule;
 import safekit.sim.network.Network;
 
 /**
- * Everything in a simulation: two hosts, their network, the oracle, and the settings that the seed
- * has chosen.
+ * Everything in a simulation: two hosts, their network, a third host, the oracle, and the settings
+ * that the seed has chosen.
  */
 final class World {
     private static final long MILLI = 1_000_000L;
@@ -31,6 +32,8 @@ final class World {
     final Oracle oracle;
     final Host[] hosts = new Host[2];
     final Draw hostDraw;
+    final Protection protection;
+    final Referee referee;
 
     /** 0 = there is no witness, 1 = during a cut only the host {@link #witnessSide} reaches it. */
     final int witness;
@@ -107,6 +110,12 @@ final class World {
                     default -> Settings.Preferred.ALONE;
                 };
         int preferredNode = draw.below(2);
+        protection =
+                options.protection() == Protection.Kind.NONE
+                        ? Protection.NONE
+                        : new Protection(options.protection(), timeoutNanos / 3);
+        // Seeds without protection draw nothing for it.
+        referee = new Referee(this, protection.isOn() ? draw.fork() : hostDraw, options.removed());
         for (int node = 0; node < 2; node++) {
             hosts[node] = new Host(this, node, settings(node, preferredNode, options), draw);
         }
@@ -130,29 +139,8 @@ final class World {
                 acknowledgeOnReceipt && preferredNode == 1,
                 8 * pulseNanos,
                 false,
+                protection,
                 options.removed());
-    }
-
-    /** The same settings with other heartbeats. */
-    static Settings with(Settings s, Settings.Hearing hearing) {
-        return new Settings(
-                s.node(),
-                s.name(),
-                s.peerName(),
-                hearing.pulseNanos(),
-                hearing.timeoutNanos(),
-                hearing.lanTimeoutNanos(),
-                hearing.lanIdents(),
-                s.replicated(),
-                s.acknowledgeOnReceipt(),
-                s.witness(),
-                s.preferred(),
-                s.preferredNode(),
-                s.addresses(),
-                s.hooks(),
-                s.checkpointNanos(),
-                s.scheduled(),
-                s.removed());
     }
 
     boolean obeys(DataRule rule) {

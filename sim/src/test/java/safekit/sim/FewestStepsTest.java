@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import safekit.core.mirror.SafetyRule;
+import safekit.core.generation.SafetyRule;
 
 class FewestStepsTest {
     private static final SimulationOptions FAULTY =

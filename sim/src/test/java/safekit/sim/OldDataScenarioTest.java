@@ -7,10 +7,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import safekit.core.generation.SafetyRule;
 import safekit.core.generation.Tuple;
 import safekit.core.mirror.Command;
 import safekit.core.mirror.Phase;
-import safekit.core.mirror.SafetyRule;
 import safekit.sim.disk.Layout;
 
 /**

@@ -20,7 +20,7 @@ class RemovedDataRuleTest {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "DRAIN_AWAITS_SECONDARY")
     void is_found_within_5000_seeds(DataRule rule) {
         Commit commit = rule == DataRule.FSYNC_AWAITS_SECONDARY ? Commit.SYNC : Commit.WRITE;
-        var options = new SimulationOptions(false, List.of(), List.of(rule), true, commit);
+        var options = new SimulationOptions(false, List.of(), List.of(rule), true).with(commit);
         for (long seed = 1; seed <= SEEDS; seed++) {
             var result = Simulation.run(seed, options);
             if (!result.violation().isEmpty()) {

@@ -180,6 +180,17 @@ public enum Message {
      */
     CLUSTER_USED(912, I, "heart", "The new cluster configuration is in use"),
     CLUSTER_NOT_USED(913, E, "heart", "The new cluster configuration is not used yet: <reason>"),
+    ARBITER_DOWN(960, E, "heart", "The arbiter does not answer"),
+    ARBITER_UP(961, E, "heart", "The arbiter answers again"),
+    ARBITER_GRANTED(962, C, "heart", "The arbiter has granted the lock: going on without <node>"),
+    FENCING_BEGUN(963, C, "heart", "Fencing <node>: no heartbeat"),
+    FENCING_DONE(964, C, "heart", "Fencing of <node> succeeded: it is powered off"),
+    MAY_NOT_SERVE_ALONE(965, C, "heart", "This node may not serve without <node>: <reason>"),
+    PEER_MAY_SERVE(
+            966,
+            E,
+            "heart",
+            "<node> is unreachable and may run the application. If it is off, run: safekit stop -m <module> && safekit prim -m <module>"),
     /** The module was started and cannot begin before something else happens. */
     START_WAITS(916, E, "heart", "The start waits: <reason>"),
     /**

@@ -8,6 +8,7 @@ import safekit.core.failover.DefaultRules;
 import safekit.core.generation.Standing;
 import safekit.core.message.LogLine;
 import safekit.core.message.Message;
+import safekit.core.protection.Protection;
 
 /**
  * Computes what users see after a step: the states of both nodes, the heartbeats, the resources of
@@ -86,6 +87,8 @@ final class Display {
             }
         } else if (label.equals(PolicyRules.NOSYNC)) {
             move.log(Message.WAITS_FOR_SECOND.line());
+        } else if (label.equals(Protection.PEER_SILENT_RULE)) {
+            move.log(Message.PEER_MAY_SERVE.line(s.settings.peerName(), module, module));
         }
         boolean forPeer = label.equals(NoDataRules.FAILOVER_OFF) || label.startsWith("rfs_notup");
         if (!s.failover && forPeer && s.tuple.id() != 0) {
@@ -112,7 +115,13 @@ final class Display {
         if (RefusedRules.waits(move)) {
             return RefusedRules.LABEL;
         }
+        if (ProtectionRules.waits(move)) {
+            return s.settings.protection().rule();
+        }
         if (!s.settings.replicated()) {
+            if (s.blocked && ProtectionRules.apply(s) && Silence.isFull(move)) {
+                return Protection.PEER_SILENT_RULE;
+            }
             return s.blocked && !s.failover ? NoDataRules.FAILOVER_OFF : "";
         }
         Beat peer = s.peer;

@@ -4,6 +4,7 @@ import safekit.core.generation.Meeting;
 import safekit.core.generation.Overwriting;
 import safekit.core.generation.Tuple;
 import safekit.core.message.LogLine;
+import safekit.core.protection.LockRequest;
 
 /**
  * What a decision makes the node do. The effects of a step are executed in their order. {@link
@@ -117,6 +118,15 @@ public sealed interface Effect {
 
     /** Asks the witness anew. Answers by {@link Event.WitnessTested}. */
     record TestWitness(long token) implements Effect {}
+
+    /**
+     * Sends a message to the arbiter, which answers by {@link Event.ArbiterAnswered}. Messages are
+     * repeated, so one may be lost or replaced by the next.
+     */
+    record TellArbiter(LockRequest request) implements Effect {}
+
+    /** Switches the peer's machine off. Answers by {@link Event.PeerFenced}. */
+    record FencePeer(long token) implements Effect {}
 
     /** Runs a step of a transition. Answers by {@link Event.TaskEnded}. */
     record Run(long task, Task step) implements Effect {}

@@ -2,6 +2,7 @@ package safekit.core.mirror;
 
 import safekit.core.generation.SyncPolicy;
 import safekit.core.generation.Tuple;
+import safekit.core.protection.LockAnswer;
 
 /**
  * Everything that can happen to a mirror module. {@code now} is the time of CLOCK_BOOTTIME in
@@ -127,6 +128,12 @@ public sealed interface Event {
     /** Answers {@link Effect.TestWitness}. */
     record WitnessTested(long now, long token, boolean reached) implements Event {}
 
+    /** Answers {@link Effect.TellArbiter}. */
+    record ArbiterAnswered(long now, LockAnswer answer) implements Event {}
+
+    /** Answers {@link Effect.FencePeer}. After a success the peer is known to be off. */
+    record PeerFenced(long now, long token, boolean success, String why) implements Event {}
+
     /**
      * A task has ended. {@code success} is false when its script failed, or when the mount or an
      * address was refused.
@@ -161,7 +168,7 @@ public sealed interface Event {
     /** A failover rule holds the module in WAIT. An empty label means that none does any longer. */
     record WaitRule(long now, String label) implements Event {}
 
-    /** The running module gets other heartbeats, pulses or timeouts. */
+    /** The running module gets other heartbeats, timeouts or another protection. */
     record HeartSet(long now, Settings.Hearing hearing) implements Event {}
 
     /**

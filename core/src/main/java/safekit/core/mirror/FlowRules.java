@@ -1,6 +1,7 @@
 package safekit.core.mirror;
 
 import java.util.List;
+import safekit.core.generation.SafetyRule;
 import safekit.core.script.Action;
 
 /**
@@ -14,8 +15,9 @@ final class FlowRules {
     private FlowRules() {}
 
     /**
-     * Whether the replication network brings nothing any more: for half of the timeout neither the
-     * stream nor the heartbeat on the same network was heard, while another heartbeat was.
+     * Whether the replication network brings nothing any more: for half of the timeout (or the
+     * arbiter's timeout) neither the stream nor the heartbeat on the same network was heard, while
+     * another heartbeat was.
      */
     static boolean isCutOff(MirrorState s) {
         List<String> lans = s.settings.lanIdents();
@@ -24,7 +26,8 @@ final class FlowRules {
         }
         // If no heartbeat has this ident, replication uses the network of the first one.
         long beside = Math.abs(s.lanHeardAt.get(Math.max(0, lans.indexOf(FLOW))));
-        return s.heardAt - Math.max(s.streamHeardAt, beside) > s.settings.timeoutNanos() / 2;
+        long limit = Math.min(s.settings.timeoutNanos() / 2, s.settings.lossNanos());
+        return s.heardAt - Math.max(s.streamHeardAt, beside) > limit;
     }
 
     /** The primary drops its secondary and goes on alone. */

@@ -3,6 +3,7 @@ package safekit.core.mirror;
 import java.util.List;
 import safekit.core.base.ModuleState;
 import safekit.core.generation.PairRole;
+import safekit.core.generation.SafetyRule;
 import safekit.core.message.Message;
 import safekit.core.script.Action;
 

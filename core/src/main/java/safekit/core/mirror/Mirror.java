@@ -34,6 +34,7 @@ public final class Mirror {
         }
         TaskRules.next(move);
         PolicyRules.answerIfGivenUp(move);
+        ProtectionRules.review(move);
         Display.refresh(move);
         TakeoverForecast.notifySecondary(state, move);
         return new Step(move.s, move.reason(), move.effects());
@@ -63,11 +64,19 @@ public final class Mirror {
             case Event.DiskWaits waits -> FailRules.diskWaits(move.s, waits);
             case Event.DiskResponded _ -> FailRules.diskResponded(move);
             case Event.WitnessTested tested -> Silence.witnessed(move, tested);
+            case Event.ArbiterAnswered answered -> {
+                ProtectionRules.arbiterAnswered(move, answered.answer());
+                turn(move);
+            }
+            case Event.PeerFenced result -> {
+                ProtectionRules.fenced(move, result);
+                turn(move);
+            }
             case Event.TaskEnded ended -> TaskRules.ended(move, ended);
             case Event.Ordered ordered -> CommandRules.ordered(move, ordered);
             case Event.FailoverSet set -> move.s.failover = set.on();
             case Event.RolesKept roles -> move.s.rolesKept = roles.kept();
-            case Event.HeartSet set -> move.s.hearAs(set.hearing());
+            case Event.HeartSet set -> ProtectionRules.reconfigure(move.s, set.hearing());
             case Event.NamesSet set ->
                     move.s.settings = move.s.settings.named(set.name(), set.peerName());
             case Event.WitnessSet set -> Silence.witnessSet(move.s, set.configured());

@@ -9,6 +9,7 @@ import safekit.core.base.ModuleState;
 import safekit.core.base.Obstacle;
 import safekit.core.base.Substate;
 import safekit.core.generation.Tuple;
+import safekit.core.protection.LockClient;
 import safekit.core.script.Action;
 import safekit.core.script.ScriptWatch;
 
@@ -222,6 +223,26 @@ public final class MirrorState implements Cloneable {
      */
     long confirmAt;
 
+    // The arbiter, or fencing.
+    Permit permit = Permit.NONE;
+
+    /** When the permit was requested, or refused. */
+    long permitAt;
+
+    /** Why the last request was refused; empty once the peer was heard. */
+    String permitRefusal = "";
+
+    /**
+     * Whether this node left its role for want of a permit, and has not heard its peer since. So it
+     * cannot have consented that the peer goes on.
+     */
+    boolean waitsForPermit;
+
+    long fenceToken;
+    LockClient lock = LockClient.after(0, 0);
+    String arbiterShown = "";
+    String lockShown = "";
+
     long checkpointToken;
     long checkpointAt;
 
@@ -327,6 +348,15 @@ public final class MirrorState implements Cloneable {
         NONE,
         RUNS,
         DONE
+    }
+
+    /** How far the request to go on alone has come; see {@link ProtectionRules}. */
+    enum Permit {
+        NONE,
+        WITNESS,
+        ASKED,
+        REFUSED,
+        GRANTED
     }
 
     /** The decision that waits for {@link Event.Settled}. */
@@ -512,6 +542,16 @@ public final class MirrorState implements Cloneable {
     /** Whether the virtual addresses are here, as far as this module has ordered. */
     public boolean addressed() {
         return addressed;
+    }
+
+    /** How long the virtual addresses stay unless they are renewed; 0 = for ever. */
+    public long addressLifetimeNanos() {
+        return settings.protection().isArbiter() ? settings.takeoverNanos() : 0;
+    }
+
+    /** Whether this node knows that its peer has not taken the addresses during a pause. */
+    public boolean renewsAddresses() {
+        return !lostRight;
     }
 
     /** Whether a change of state or a decision is under way. */

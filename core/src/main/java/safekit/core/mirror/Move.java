@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.base.ModuleState;
 import safekit.core.generation.Boot;
 import safekit.core.generation.Meeting;
+import safekit.core.generation.SafetyRule;
 import safekit.core.generation.Standpoint;
 import safekit.core.generation.Tuple;
 import safekit.core.message.LogLine;

@@ -20,6 +20,17 @@ final class NoDataRules {
         return s.failover || hadApplication(s.tuple);
     }
 
+    /**
+     * Whether a node that does not serve gives up being SOLE before it answers, because the asker
+     * may serve after the answer. With an arbiter or fencing only a SOLE node starts by itself
+     * while its peer is silent, so there must not be two.
+     */
+    static boolean yieldsSole(Settings settings, Beat question) {
+        boolean mayServe =
+                question.failover() || question.prim() || hadApplication(question.tuple());
+        return !settings.replicated() && settings.protection().isOn() && mayServe;
+    }
+
     /** Whether the application was on this node last, as far as this node knows. */
     private static boolean hadApplication(Tuple t) {
         boolean shared = t.standing() == Standing.SHARED && t.lastRole() != PairRole.SECOND;

@@ -6,6 +6,7 @@ import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Obstacle;
 import safekit.core.base.Substate;
+import safekit.core.generation.SafetyRule;
 import safekit.core.message.LogLine;
 import safekit.core.message.Message;
 import safekit.core.script.Action;

@@ -203,7 +203,8 @@ final class PolicyRules {
     static boolean forces(MirrorState s) {
         Tuple t = s.tuple;
         boolean data = t.id() != 0 && t.consistent() && !t.policy().adopts();
-        return s.forceUptodate && data && s.order.command() == Command.start;
+        boolean allowed = s.forceUptodate && !s.settings.protection().isArbiter();
+        return allowed && data && s.order.command() == Command.start;
     }
 
     // ---- resources

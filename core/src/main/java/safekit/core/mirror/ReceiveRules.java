@@ -2,6 +2,7 @@ package safekit.core.mirror;
 
 import safekit.core.base.ModuleState;
 import safekit.core.generation.Overwriting;
+import safekit.core.generation.SafetyRule;
 import safekit.core.generation.Tuple;
 import safekit.core.message.Message;
 import safekit.core.script.Action;

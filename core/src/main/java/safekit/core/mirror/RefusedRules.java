@@ -1,5 +1,6 @@
 package safekit.core.mirror;
 
+import safekit.core.generation.SafetyRule;
 import safekit.core.message.Message;
 import safekit.core.script.Action;
 

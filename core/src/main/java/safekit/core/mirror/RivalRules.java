@@ -1,6 +1,7 @@
 package safekit.core.mirror;
 
 import safekit.core.generation.Meeting;
+import safekit.core.generation.SafetyRule;
 import safekit.core.generation.Standpoint;
 
 /**

@@ -1,5 +1,6 @@
 package safekit.core.mirror;
 
+import safekit.core.generation.SafetyRule;
 import safekit.core.script.Action;
 
 /**
@@ -23,6 +24,8 @@ final class RunningTime {
         long pause = gap - counted;
         if (pause >= s.settings.timeoutNanos() - s.settings.pauseNanos()) {
             paused(move, pause);
+        } else if (pause >= s.settings.lossNanos()) {
+            primaryAsks(move); // With an arbiter, the secondary takes over before the timeout.
         }
     }
 
@@ -34,6 +37,16 @@ final class RunningTime {
             s.accepted = false;
             move.because("the right to take over is void");
         }
+        primaryAsks(move);
+        if (s.phase == Phase.TAKING) {
+            LeaveRules.restart(move, "the decision is older than the pause", Action.stopwait);
+        } else if (s.phase == Phase.RISING && !s.administrator) {
+            StartRules.askAgain(move, "the decision is older than the pause");
+        }
+    }
+
+    private static void primaryAsks(Move move) {
+        MirrorState s = move.s;
         boolean paired =
                 s.phase == Phase.PRIMARY || s.phase == Phase.LEAVING || s.phase == Phase.HANDING;
         if (paired && s.settings.obeys(SafetyRule.PAUSED_PRIMARY_ASKS)) {
@@ -42,11 +55,6 @@ final class RunningTime {
             move.forgetPending();
             move.askAfresh();
             move.because("the peer may have gone on: it is asked first");
-        }
-        if (s.phase == Phase.TAKING) {
-            LeaveRules.restart(move, "the decision is older than the pause", Action.stopwait);
-        } else if (s.phase == Phase.RISING && !s.administrator) {
-            StartRules.askAgain(move, "the decision is older than the pause");
         }
     }
 }

@@ -1,6 +1,7 @@
 package safekit.core.mirror;
 
 import safekit.core.base.ModuleState;
+import safekit.core.generation.SafetyRule;
 import safekit.core.generation.Standing;
 import safekit.core.generation.Tuple;
 import safekit.core.message.Message;
@@ -44,9 +45,13 @@ final class SecondRules {
         RetryRules.forgetWhenStable(s);
         ServeRules.stepWhenDue(move);
         claim(move, pulse);
-        boolean sure = s.claiming && Silence.isSure(move) && !RefusedRules.lives(s);
         boolean mayTake = s.tuple.consistent() && s.tuple.standing() == Standing.SHARED;
-        if (sure && mayTake && s.running >= s.reservedUntil) {
+        if (!s.claiming || !mayTake || RefusedRules.lives(s)) {
+            return;
+        }
+        if (ProtectionRules.apply(s) && s.failover) {
+            ProtectionRules.secondaryTurn(move);
+        } else if (Silence.isSure(move) && s.running >= s.reservedUntil) {
             takeOver(move, Message.ALONE_NO_HEARTBEAT, "the primary is silent");
         }
     }
@@ -89,7 +94,7 @@ final class SecondRules {
             return;
         }
         boolean silent = Silence.isFull(move);
-        boolean asks = silent && s.witness;
+        boolean asks = silent && s.witness && !ProtectionRules.apply(s);
         if (!asks) {
             move.log(message.line());
         }

@@ -2,6 +2,7 @@ package safekit.core.mirror;
 
 import safekit.core.base.ModuleState;
 import safekit.core.generation.Meeting;
+import safekit.core.generation.SafetyRule;
 import safekit.core.generation.Tuple;
 
 /**
@@ -132,6 +133,9 @@ final class SendRules {
         if (s.running - s.streamHeardAt > s.settings.timeoutNanos()) {
             FlowRules.broken(move);
             loseReceiver(move, "the stream is silent");
+        } else if (s.settings.protection().isArbiter()
+                && Silence.lasts(move) >= s.settings.lossNanos()) {
+            loseReceiver(move, "it is silent");
         } else if (s.reintegration == MirrorState.Reintegration.COPYING && !move.deciding()) {
             // New writes reach the receiver too, and a copy may take hours.
             ServeRules.stepWhenDue(move);

@@ -2,6 +2,7 @@ package safekit.core.mirror;
 
 import safekit.core.base.ModuleState;
 import safekit.core.generation.Meeting;
+import safekit.core.generation.SafetyRule;
 import safekit.core.generation.Tuple;
 import safekit.core.message.Message;
 import safekit.core.script.Action;
@@ -26,6 +27,7 @@ final class ServeRules {
         int log = tuple.logs().next();
         clearDoubts(s);
         s.witnessLost = false;
+        s.waitsForPermit = false;
         endSession(move);
         move.persist(tuple.loggedIn(log));
         move.add(new Effect.Track(log));
@@ -113,6 +115,9 @@ final class ServeRules {
     static boolean doubts(Move move, boolean pulse) {
         MirrorState s = move.s;
         long timeout = s.settings.timeoutNanos();
+        if (ProtectionRules.primaryTurn(move)) {
+            return true;
+        }
         if (s.lostRight) {
             if (pulse) {
                 move.send(Verb.ASK, s.nonce, 0);
@@ -174,7 +179,11 @@ final class ServeRules {
 
     static void mintSilent(Move move) {
         boolean serving = move.s.phase == Phase.PRIMARY || move.s.phase == Phase.HANDING;
-        if (serving && Silence.isSure(move)) {
+        boolean allowed =
+                ProtectionRules.apply(move.s)
+                        ? move.s.permit == MirrorState.Permit.GRANTED
+                        : Silence.isSure(move);
+        if (serving && allowed) {
             mint(move);
         }
     }

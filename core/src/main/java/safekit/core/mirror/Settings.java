@@ -2,7 +2,9 @@ package safekit.core.mirror;
 
 import java.util.List;
 import safekit.core.generation.Meeting;
+import safekit.core.generation.SafetyRule;
 import safekit.core.generation.Standpoint;
+import safekit.core.protection.Protection;
 
 /**
  * What the configuration says about one mirror module on one node. While the module runs, only
@@ -25,6 +27,7 @@ import safekit.core.generation.Standpoint;
  * @param hooks whether scripts run around the replication ({@code scripts="on"})
  * @param checkpointNanos the time between two checkpoints of both disks
  * @param scheduled whether copies wait for a schedule ({@code syncat})
+ * @param protection what a node needs before it goes on alone without its peer's consent
  * @param removed the safety rules that are not obeyed; always empty in the product
  */
 public record Settings(
@@ -44,6 +47,7 @@ public record Settings(
         boolean hooks,
         long checkpointNanos,
         boolean scheduled,
+        Protection protection,
         List<SafetyRule> removed) {
 
     /**
@@ -54,14 +58,20 @@ public record Settings(
             long pulseNanos,
             long timeoutNanos,
             List<Long> lanTimeoutNanos,
-            List<String> lanIdents) {}
+            List<String> lanIdents,
+            Protection protection) {}
 
     public Hearing hearing() {
-        return new Hearing(pulseNanos, timeoutNanos, lanTimeoutNanos, lanIdents);
+        return new Hearing(pulseNanos, timeoutNanos, lanTimeoutNanos, lanIdents, protection);
+    }
+
+    /** The same settings with another protection. */
+    public Settings protectedBy(Protection other) {
+        return with(new Hearing(pulseNanos, timeoutNanos, lanTimeoutNanos, lanIdents, other));
     }
 
     /** The same settings with other heartbeats. */
-    Settings with(Hearing other) {
+    public Settings with(Hearing other) {
         return with(name, peerName, other);
     }
 
@@ -88,6 +98,7 @@ public record Settings(
                 hooks,
                 checkpointNanos,
                 scheduled,
+                other.protection,
                 removed);
     }
 
@@ -133,6 +144,16 @@ public record Settings(
      */
     long doubtNanos() {
         return Math.min(timeoutNanos / 3, Math.max(3 * pulseNanos, 1));
+    }
+
+    /** After how much silence a node that serves gives its peer up. */
+    long lossNanos() {
+        return protection.primaryNanos(timeoutNanos);
+    }
+
+    /** After how much silence a secondary with an arbiter or fencing tries to take over. */
+    long takeoverNanos() {
+        return protection.secondaryNanos(timeoutNanos);
     }
 
     /**

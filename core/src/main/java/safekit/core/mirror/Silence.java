@@ -5,7 +5,7 @@ import safekit.core.message.Message;
 /**
  * Decides when the peer counts as silent, and what the witness must say before a node serves for
  * that reason. Without a witness two nodes that lose each other on all networks both serve (split
- * brain).
+ * brain). With an arbiter or fencing, {@link ProtectionRules} decides instead.
  *
  * <p>A decision that rests on silence takes these steps. Whatever is heard from the peer meanwhile
  * withdraws it.
@@ -57,6 +57,8 @@ final class Silence {
     static void ends(MirrorState s) {
         s.witnessLost = false;
         s.outvoted = false;
+        s.waitsForPermit = false;
+        s.permitRefusal = "";
     }
 
     /** The primary hears its secondary again: it drops what it had begun to ask the witness. */
@@ -84,7 +86,8 @@ final class Silence {
             s.witness = configured;
             s.witnessMissed = false;
             s.witnessShown = "";
-            ends(s);
+            s.witnessLost = false;
+            s.outvoted = false;
         }
     }
 
@@ -99,6 +102,10 @@ final class Silence {
         }
         s.witnessToken = 0;
         boolean reached = tested.reached() || !s.witness; // It may have been removed meanwhile.
+        if (s.permit == MirrorState.Permit.WITNESS) {
+            ProtectionRules.witnessed(move, reached);
+            return;
+        }
         switch (s.phase) {
             case RISING -> starting(move, reached);
             case TAKING -> takingOver(move, reached);
@@ -182,6 +189,9 @@ final class Silence {
      */
     static void servingTurn(Move move) {
         MirrorState s = move.s;
+        if (ProtectionRules.apply(s)) {
+            return;
+        }
         if (!isSure(move)) {
             s.confirmAt = 0;
             boolean soon = lasts(move) >= s.settings.timeoutNanos() / 2;

@@ -4,10 +4,12 @@ import safekit.core.base.ModuleState;
 import safekit.core.generation.Meeting;
 import safekit.core.generation.Overwriting;
 import safekit.core.generation.PolicyMoments;
+import safekit.core.generation.SafetyRule;
 import safekit.core.generation.Standing;
 import safekit.core.generation.Tuple;
 import safekit.core.message.LogLine;
 import safekit.core.message.Message;
+import safekit.core.protection.LockClient;
 import safekit.core.script.Action;
 
 /**
@@ -41,6 +43,7 @@ final class StartRules {
         s.turnedAt = started.now();
         s.running = 1;
         forgetPeer(s);
+        s.lock = LockClient.after(s.incarnation, s.running);
         s.reservedUntil = s.running + started.reservedNanos();
         run(move, started.order());
     }
@@ -116,6 +119,13 @@ final class StartRules {
         if (isHeld(s)) {
             return;
         }
+        if (ProtectionRules.waits(move) && !RefusedRules.lives(s)) {
+            ProtectionRules.request(move);
+            if (s.permit == MirrorState.Permit.GRANTED) {
+                decideAlone(move, false, "the peer is silent and cannot go on");
+            }
+            return;
+        }
         boolean silent = Silence.isSure(move);
         s.keptBy = silent ? "" : s.keptBy;
         boolean mayDecide = !s.outvoted && (!s.answeredWait || PolicyRules.forces(s));
@@ -145,7 +155,7 @@ final class StartRules {
      * Whether the start must wait: a failover rule is true or cannot be decided yet, or the disk
      * has just failed or hangs.
      */
-    private static boolean isHeld(MirrorState s) {
+    static boolean isHeld(MirrorState s) {
         return s.untested || !s.waitRule.isEmpty() || ObstacleRules.pauses(s) || s.diskHangs();
     }
 
@@ -156,16 +166,11 @@ final class StartRules {
             return;
         }
         switch (s.order.command()) {
-            case prim, primforce -> {
-                if (s.tuple.consistent() || s.order.command() == Command.primforce) {
-                    decideAlone(move, true, "the peer is silent and an administrator said prim");
-                } else {
-                    refuseInconsistent(move);
-                }
-            }
+            case prim, primforce -> primInSilence(move);
             case second -> refuseSecond(move, "the peer is silent");
             default -> {
-                if (s.settings.replicated() ? knows(s) : NoDataRules.mayStepUp(s)) {
+                boolean mustKnow = s.settings.replicated() || ProtectionRules.apply(s);
+                if (mustKnow ? knows(s) : NoDataRules.mayStepUp(s)) {
                     decideAlone(move, false, "the peer is silent and cannot have gone on");
                 } else if (PolicyRules.forces(s)) {
                     move.log(Message.RESOURCE_UP.line("rfs.uptodate", PolicyRules.FORCE));
@@ -180,6 +185,28 @@ final class StartRules {
                 }
             }
         }
+    }
+
+    private static void primInSilence(Move move) {
+        MirrorState s = move.s;
+        boolean force = s.order.command() == Command.primforce;
+        if (!force && !s.tuple.consistent()) {
+            refuseInconsistent(move);
+            return;
+        }
+        if (!force && s.settings.protection().isArbiter() && !knows(s)) {
+            ProtectionRules.request(move);
+            if (s.permit == MirrorState.Permit.REFUSED) {
+                refusePrim(
+                        move,
+                        "%s; only if %s is off and may lose what it alone has, force it with: safekit primforce"
+                                .formatted(s.permitRefusal, s.settings.peerName()));
+            }
+            if (s.permit != MirrorState.Permit.GRANTED) {
+                return;
+            }
+        }
+        decideAlone(move, true, "the peer is silent and an administrator said prim");
     }
 
     /**

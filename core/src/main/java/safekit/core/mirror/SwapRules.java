@@ -91,6 +91,9 @@ final class SwapRules {
     static void handingTurn(Move move, boolean pulse) {
         MirrorState s = move.s;
         boolean offered = s.checkpointed && s.closed;
+        if (ProtectionRules.primaryTurn(move)) {
+            return;
+        }
         if (s.lostRight || s.claimHeard) {
             ServeRules.doubts(move, pulse);
             return;

@@ -62,6 +62,12 @@ public final class TakeoverForecast {
         return s.claiming && nanosLeft(s) <= LEAD_NANOS;
     }
 
+    private static long takeoverAt(MirrorState s, long lastSign) {
+        return ProtectionRules.apply(s)
+                ? lastSign + s.settings.takeoverNanos()
+                : Math.max(s.askedAt, lastSign) + s.settings.timeoutNanos();
+    }
+
     /** The running time until the current wait expires; zero or less if there is none. */
     private static long nanosLeft(MirrorState s) {
         long lastSign = Silence.lastSign(s);
@@ -69,7 +75,7 @@ public final class TakeoverForecast {
                 switch (s.phase) {
                     case SECONDARY, ACCEPTING ->
                             s.claiming
-                                    ? Math.max(s.askedAt, lastSign) + s.settings.timeoutNanos()
+                                    ? takeoverAt(s, lastSign)
                                     : lastSign + s.settings.doubtNanos();
                     case TAKING -> s.confirmAt;
                     default -> s.running;

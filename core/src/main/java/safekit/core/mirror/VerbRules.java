@@ -1,6 +1,7 @@
 package safekit.core.mirror;
 
 import safekit.core.generation.Meeting;
+import safekit.core.generation.SafetyRule;
 import safekit.core.generation.Standing;
 import safekit.core.message.Message;
 import safekit.core.script.Action;
@@ -71,7 +72,8 @@ final class VerbRules {
         boolean idle = !s.serving() && s.phase != Phase.RISING;
         if (idle
                 && s.tuple.standing() == Standing.SOLE
-                && move.meeting(beat).source() == Meeting.Source.PEER) {
+                && (move.meeting(beat).source() == Meeting.Source.PEER
+                        || NoDataRules.yieldsSole(s.settings, beat))) {
             move.because("the peer will be the source: says so durably before it answers");
             move.persist(s.tuple.stale());
         }
@@ -173,6 +175,7 @@ final class VerbRules {
             // This node could not take over. After a refusal the primary can be started again.
             if (s.diskWaitNanos() >= s.settings.timeoutNanos()) {
                 move.send(Verb.REFUSE, beat.nonce(), beat.incarnation());
+                s.grant = !ProtectionRules.apply(s); // The primary goes on without a permit.
             }
             return;
         }

@@ -7,6 +7,7 @@ import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.generation.Meeting;
 import safekit.core.generation.PairRole;
+import safekit.core.generation.SafetyRule;
 import safekit.core.generation.Standing;
 import safekit.core.generation.Standpoint;
 import safekit.core.generation.Tuple;
@@ -171,7 +172,8 @@ public final class Warden {
                         state.settings().node(),
                         state.settings().name());
         var meeting = state.settings().meeting(self, beat.standpoint(state.settings().peerName()));
-        if (meeting.source() != Meeting.Source.PEER) {
+        if (meeting.source() != Meeting.Source.PEER
+                && !NoDataRules.yieldsSole(state.settings(), beat)) {
             return state;
         }
         effects.add(new Effect.Persist(tuple.stale()));

@@ -1,6 +1,7 @@
 package safekit.core.mirror;
 
 import java.util.List;
+import safekit.core.protection.Protection;
 
 /**
  * Makes the settings of a plain mirror for tests: one heartbeat, replicated data, no witness and no
@@ -62,6 +63,7 @@ final class SampleSettings {
                 /* hooks= */ false,
                 /* checkpointNanos= */ PULSE,
                 /* scheduled= */ false,
+                Protection.NONE,
                 List.of());
     }
 }

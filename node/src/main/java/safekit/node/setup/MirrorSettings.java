@@ -9,6 +9,7 @@ import safekit.core.config.module.network.Heartbeat;
 import safekit.core.config.module.replication.Rfs;
 import safekit.core.config.module.service.DefaultPrim;
 import safekit.core.mirror.Settings;
+import safekit.core.protection.Protection;
 
 /** Takes from a configuration what the automaton of a mirror needs. */
 final class MirrorSettings {
@@ -39,6 +40,7 @@ final class MirrorSettings {
                 rfs != null && rfs.scripts(),
                 CHECKPOINT.toNanos(),
                 rfs != null && !rfs.reintegration().syncAt().isEmpty(),
+                Protection.NONE,
                 List.of());
     }
 

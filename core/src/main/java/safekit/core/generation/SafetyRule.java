@@ -1,4 +1,4 @@
-package safekit.core.mirror;
+package safekit.core.generation;
 
 /**
  * The rules that protect the data, by name; the last six keep the application from waiting.
@@ -52,6 +52,22 @@ public enum SafetyRule {
     PRIM_NEEDS_NEWEST_DATA,
     /** A secondary that takes over does not count as the former primary after a split brain. */
     FORMER_PRIMARY_STAYS,
+    /** With an arbiter or fencing, silence alone lets no node go on. */
+    PERMIT_BEFORE_ALONE,
+    /** The arbiter syncs its lock before it answers. */
+    GRANT_IS_DURABLE,
+    /** A grant counts only for the request that the node is waiting for. */
+    GRANT_NAMES_REQUEST,
+    /** A release frees the lock only if it was granted for a request up to the released one. */
+    RELEASE_NAMES_REQUEST,
+    /** A node does not release the lock while it is SOLE. */
+    SOLE_KEEPS_LOCK,
+    /** A new arbiter treats the lock as held by both nodes. */
+    NEW_LOCK_IS_HELD,
+    /** A release counts only if it names the arbiter's epoch. */
+    RELEASE_NAMES_EPOCH,
+    /** A primary that may not go on alone stops its application. */
+    LOSER_STOPS,
     /** A node that serves announces its addresses again when its peer may have had them. */
     ADDRESSES_ANNOUNCED_AGAIN,
     /** A swap that was ordered is forgotten when its secondary goes. */
