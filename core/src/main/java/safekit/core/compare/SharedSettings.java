@@ -10,6 +10,7 @@ import safekit.core.config.DurationUnit;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.address.Group;
 import safekit.core.config.module.address.VirtualIp;
+import safekit.core.config.module.network.Arbiter;
 import safekit.core.config.module.network.Farm;
 import safekit.core.config.module.network.Heart;
 import safekit.core.config.module.replication.Rfs;
@@ -52,6 +53,11 @@ public final class SharedSettings {
         if (heart != null) {
             settings.put("heartbeats", heartbeats(heart));
             settings.put("replicated directories", directories(config));
+            Arbiter arbiter = heart.arbiter();
+            if (arbiter != null) {
+                String timeout = DurationUnit.MILLISECOND.format(arbiter.timeout());
+                settings.put("arbiters", arbiter.node() + " with timeout " + timeout);
+            }
         }
         if (config.replication().commit() == Rfs.Commit.SYNC) {
             settings.put(COMMIT, Rfs.Commit.SYNC.word());

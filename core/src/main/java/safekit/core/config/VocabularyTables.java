@@ -32,6 +32,9 @@ final class VocabularyTables {
             safe/service/heart/heartbeat@timeout|time in ms|that of `<heart>`|yes|overrides `<heart>` for this network
             safe/service/heart/heartbeat/server|||yes|syntax before SafeKit 7.2: addresses instead of `name`. A file cannot mix the two forms
             safe/service/heart/heartbeat/server@addr|an IP address or a name|required|yes|address of a cluster node
+            safe/service/heart/arbiter|||yes|a third node that decides which node may continue alone, which prevents split brain. `safekit arbiter add` writes this element. It cannot be combined with `syncdelta`, or with a failover rule that sets `rfs.uptodate`
+            safe/service/heart/arbiter@node|text|required|yes|a node in cluster.xml that does not run the module, and has a lan in common with each node that does
+            safe/service/heart/arbiter@timeout|time in ms|2000ms|yes|the primary asks the arbiter after this time without a heartbeat, and the secondary after twice this time. At least 500ms, and at most a third of the heartbeat timeout
             safe/service/farm|||no|failure detection between the nodes; addresses.md describes the effect on clients
             safe/service/farm@mlost_count|1 to 1000000|20|no|number of missed pulses after which the leader is considered failed
             safe/service/farm@port|1 to 65535|4800 + 3*n*|no|UDP port

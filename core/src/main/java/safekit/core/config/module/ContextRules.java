@@ -48,6 +48,7 @@ final class ContextRules {
         rules.ports();
         rules.otherModule();
         rules.virtualAddresses();
+        ArbiterRules.check(config, context, findings);
         DirectoryRules.againstOthers(config, context, findings);
         return findings.inReadingOrder();
     }

@@ -39,6 +39,7 @@ final class StructureRules {
         rules.legacySyntax();
         new VipRules(config, findings).check();
         new CheckerRules(config, findings).check();
+        ArbiterRules.check(config, findings);
         ModuleRules.check(config, findings);
         DirectoryRules.overlapsWithin(config.directories(), findings);
     }

@@ -47,7 +47,8 @@ class ManualTest {
             <macro name="M" value="1"/>
             <service mode="MODE">
             <heart><heartbeat name="lan1"/>
-              <heartbeat><server addr="10.0.0.1"/></heartbeat></heart>
+              <heartbeat><server addr="10.0.0.1"/></heartbeat>
+              <arbiter node="node3"/></heart>
             <farm><lan name="lan1"/><lan><node name="node1" addr="10.0.0.1"/></lan></farm>
             <vip>
               <interface_list><interface>

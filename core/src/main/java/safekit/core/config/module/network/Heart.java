@@ -2,6 +2,7 @@ package safekit.core.config.module.network;
 
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import safekit.core.config.xml.Source;
 
 /**
@@ -14,6 +15,7 @@ public record Heart(
         Duration timeout,
         boolean permanentArp,
         List<Heartbeat> heartbeats,
+        @Nullable Arbiter arbiter,
         Source source) {
     public Heart {
         heartbeats = List.copyOf(heartbeats);

@@ -39,8 +39,22 @@ public final class NetworkReader {
         for (XmlElement heartbeat : reader.children("heartbeat")) {
             heartbeats.add(heartbeat(heartbeat, pulse, timeout));
         }
+        Arbiter arbiter = arbiter(reader.child("arbiter"));
         reader.finish();
-        return new Heart(port, pulse, timeout, permanentArp, heartbeats, reader.source());
+        return new Heart(port, pulse, timeout, permanentArp, heartbeats, arbiter, reader.source());
+    }
+
+    private @Nullable Arbiter arbiter(@Nullable XmlElement element) {
+        if (element == null) {
+            return null;
+        }
+        ElementReader reader = new ElementReader(element, findings);
+        String node = reader.required("node");
+        Duration timeout =
+                reader.duration(
+                        "timeout", DurationUnit.MILLISECOND, Arbiter.DEFAULT_TIMEOUT.toMillis());
+        reader.finish();
+        return new Arbiter(node, timeout, reader.source());
     }
 
     private Heartbeat heartbeat(XmlElement element, Duration pulse, Duration timeout) {

@@ -26,6 +26,14 @@ public final class NetworkXml {
                             .addAll(servers("server", heartbeat.lan()))
                             .build());
         }
+        Arbiter arbiter = heart.arbiter();
+        if (arbiter != null) {
+            builder.add(
+                    new XmlBuilder("arbiter", arbiter.source())
+                            .set("node", arbiter.node())
+                            .set("timeout", DurationUnit.MILLISECOND.format(arbiter.timeout()))
+                            .build());
+        }
         return builder.build();
     }
 

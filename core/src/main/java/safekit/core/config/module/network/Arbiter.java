@@ -1,0 +1,19 @@
+package safekit.core.config.module.network;
+
+import java.time.Duration;
+import safekit.core.config.xml.Source;
+
+/**
+ * {@code <arbiter>}: the third node that decides which node of a mirror may continue alone.
+ *
+ * @param timeout how long the primary waits for a heartbeat before it asks the arbiter
+ */
+public record Arbiter(String node, Duration timeout, Source source) {
+    public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(2);
+    public static final Duration MIN_TIMEOUT = Duration.ofMillis(500);
+
+    /** The longest timeout with which both nodes have decided before a heartbeat times out. */
+    public static Duration maxTimeout(Heart heart) {
+        return Duration.ofMillis(heart.longestTimeout().toMillis() / 3);
+    }
+}
