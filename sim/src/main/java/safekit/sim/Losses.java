@@ -32,12 +32,15 @@ final class Losses {
             case 1 -> losePower(lost);
             case 2 -> {
                 cutLink();
-                goesOn(prim);
-                stays("the primary alone", () -> prim.serving() && !second.serving());
+                Host winner = world.witness == 0 ? prim : world.hosts[world.witnessSide];
+                goesOn(winner);
+                stops(world.peer(winner));
+                stays("the winner alone", () -> winner.serving() && !world.peer(winner).serving());
             }
             case 3 -> {
                 cutLink();
                 world.referee.cut(lost.index);
+                world.witnessAnswers = true;
                 goesOn(world.peer(lost));
                 stops(lost);
             }

@@ -340,8 +340,9 @@ public final class Simulation {
                         || meeting.relation() == Meeting.Relation.DIVERGED_FAR;
         boolean bothSole = a.standing() == Standing.SOLE && b.standing() == Standing.SOLE;
         boolean unrelated = meeting.relation() == Meeting.Relation.UNRELATED;
+        boolean maySplit = !world.protection.isOn() || world.oracle.forcedEver;
         boolean allowed =
-                ((diverged || unrelated) && bothSole)
+                ((diverged || unrelated) && bothSole && maySplit)
                         || world.oracle.wentBackEver
                         || (unrelated && world.oracle.forcedEver)
                         || (a.id() == 0 && b.id() == 0)

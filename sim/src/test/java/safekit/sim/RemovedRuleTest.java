@@ -18,7 +18,7 @@ class RemovedRuleTest {
      * those about refused messages, because random search hardly finds the order that they need.
      * Without the rules in {@link FlowScenarioTest} and {@link KnownStopTest} no data is lost, but
      * the application or a copy waits. {@link OldDataScenarioTest} covers the two rules that choose
-     * between two versions of the data.
+     * between two versions of the data, and {@link ProtectionTest} those of the arbiter.
      */
     @ParameterizedTest
     @EnumSource(
@@ -36,7 +36,15 @@ class RemovedRuleTest {
                 "CUT_OFF_PRIMARY_DROPS",
                 "CUT_OFF_SECONDARY_LEAVES",
                 "STOPPED_PRIMARY_IS_REPLACED",
-                "STOP_AFTER_CHECKPOINT"
+                "STOP_AFTER_CHECKPOINT",
+                "PERMIT_BEFORE_ALONE",
+                "GRANT_IS_DURABLE",
+                "GRANT_NAMES_REQUEST",
+                "RELEASE_NAMES_REQUEST",
+                "SOLE_KEEPS_LOCK",
+                "NEW_LOCK_IS_HELD",
+                "RELEASE_NAMES_EPOCH",
+                "LOSER_STOPS"
             })
     void is_found_within_5000_seeds(SafetyRule rule) {
         var options = SimulationOptions.without(false, List.of(rule));

@@ -1,0 +1,213 @@
+package safekit.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import safekit.core.generation.SafetyRule;
+import safekit.core.mirror.Command;
+import safekit.core.mirror.MirrorState;
+import safekit.core.mirror.Phase;
+import safekit.core.protection.Protection;
+import safekit.core.protection.Protection.Kind;
+
+/** A pair with an arbiter or fencing never diverges, and each rule of the lock is needed for it. */
+class ProtectionTest {
+    private static final int SEEDS = Integer.getInteger("sim.seeds", 2000) / 4;
+
+    @ParameterizedTest
+    @CsvSource({"ARBITER, true", "ARBITER, false", "FENCING, true", "FENCING, false"})
+    void random_faults_break_no_invariant(Kind kind, boolean replicated) {
+        var options = replicated ? SimulationOptions.PRODUCT : SimulationOptions.withoutData(false);
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            assertThat(Simulation.run(seed, options.with(kind)).violation())
+                    .as("seed %d", seed)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void silence_alone_lets_no_node_go_on() {
+        isNeeded(
+                SafetyRule.PERMIT_BEFORE_ALONE,
+                s -> {
+                    cutLink(s);
+                    s.pass(s.timeouts(2));
+                });
+    }
+
+    @Test
+    void a_grant_survives_a_restart_of_the_arbiter() {
+        isNeeded(
+                SafetyRule.GRANT_IS_DURABLE,
+                s -> {
+                    primaryGoesOn(s);
+                    s.referee().cut(s.prim().index);
+                    s.pass(s.pulses(1));
+                    s.referee().powerOff();
+                    s.referee().powerOn();
+                    secondaryAsks(s);
+                });
+    }
+
+    @Test
+    void a_late_grant_does_not_count_for_the_next_request() {
+        isNeeded(
+                SafetyRule.GRANT_NAMES_REQUEST,
+                s -> {
+                    s.referee().answerDelay = s.timeouts(4);
+                    primaryAsksAndGivesUp(s);
+                    s.referee().answerDelay = 0;
+                    s.pass(s.timeouts(1));
+                    s.referee().cutFrom[s.prim().index] = true;
+                    cutLink(s);
+                    s.pass(s.timeouts(6));
+                });
+    }
+
+    @Test
+    void a_late_release_does_not_free_a_later_grant() {
+        isNeeded(
+                SafetyRule.RELEASE_NAMES_REQUEST,
+                s -> {
+                    s.referee().requestDelay = s.timeouts(4);
+                    s.pass(s.timeouts(1));
+                    s.referee().requestDelay = 0;
+                    primaryGoesOn(s);
+                    s.referee().cut(s.prim().index);
+                    secondaryAsks(s);
+                });
+    }
+
+    @Test
+    void a_node_that_serves_alone_keeps_the_lock() {
+        isNeeded(
+                SafetyRule.SOLE_KEEPS_LOCK,
+                s -> {
+                    primaryGoesOn(s);
+                    secondaryAsks(s);
+                });
+    }
+
+    @Test
+    void a_wiped_arbiter_does_not_grant_the_lock_again() {
+        isNeeded(
+                SafetyRule.NEW_LOCK_IS_HELD,
+                s -> {
+                    primaryGoesOn(s);
+                    s.referee().cut(s.prim().index);
+                    s.pass(s.pulses(1));
+                    s.referee().wipe();
+                    secondaryAsks(s);
+                });
+    }
+
+    @Test
+    void a_release_for_the_former_arbiter_does_not_free_the_new_one() {
+        isNeeded(
+                SafetyRule.RELEASE_NAMES_EPOCH,
+                s -> {
+                    s.referee().requestDelay = s.timeouts(4);
+                    s.pass(s.timeouts(1));
+                    s.referee().requestDelay = 0;
+                    primaryGoesOn(s);
+                    s.referee().cut(s.prim().index);
+                    s.pass(s.pulses(1));
+                    s.referee().wipe();
+                    secondaryAsks(s);
+                });
+    }
+
+    @Test
+    void an_isolated_primary_stops_its_application() {
+        for (boolean obeys : List.of(true, false)) {
+            var removed = obeys ? List.<SafetyRule>of() : List.of(SafetyRule.LOSER_STOPS);
+            Scenario s = Scenario.protectedBy(Kind.ARBITER, 1, removed);
+            s.referee().cut(s.prim().index);
+            cutLink(s);
+            s.pass(s.timeouts(1));
+
+            assertThat(s.second().phase()).isEqualTo(Phase.ALONE);
+            assertThat(s.prim().application().addressed()).isEqualTo(!obeys);
+        }
+    }
+
+    @Test
+    void prim_is_refused_while_the_peer_holds_the_lock_and_primforce_overrides() {
+        Scenario s = Scenario.protectedBy(Kind.ARBITER, 1, List.of());
+        s.prim().command(Command.stop);
+        s.until(() -> s.prim().phase() == Phase.STOPPED && s.second().phase() == Phase.ALONE);
+        cutLink(s);
+
+        s.start(s.prim(), Command.prim);
+        s.until(() -> s.prim().phase() == Phase.STOPPED);
+        assertThat(s.traced()).containsPattern("prim refused: node. holds the arbiter's lock");
+
+        s.start(s.prim(), Command.primforce);
+        s.until(s.prim()::serving);
+        assertThat(s.prim().phase()).isEqualTo(Phase.ALONE);
+    }
+
+    @Test
+    void a_failed_shot_means_waiting() {
+        Scenario s = Scenario.protectedBy(Kind.FENCING, 1, List.of());
+        s.referee().powerOff();
+        cutLink(s);
+        s.until(() -> waitsForFencing(s.prim()) && waitsForFencing(s.second()));
+        s.pass(s.timeouts(3));
+        assertThat(waitsForFencing(s.prim()) && waitsForFencing(s.second())).isTrue();
+
+        s.referee().cut(s.prim().index);
+        s.referee().powerOn();
+        s.until(s.second()::serving);
+        assertThat(s.second().serving()).isTrue();
+        assertThat(s.prim().powered()).isFalse();
+        assertThat(s.end()).isEmpty();
+    }
+
+    private static boolean waitsForFencing(Host host) {
+        MirrorState state = host.state();
+        return state != null && state.waitsFor().equals(Protection.FENCING_RULE);
+    }
+
+    /** The schedule breaks no invariant, but lets both nodes go on without the rule. */
+    private static void isNeeded(SafetyRule rule, Consumer<Scenario> schedule) {
+        Scenario with = Scenario.protectedBy(Kind.ARBITER, 1, List.of());
+        schedule.accept(with);
+        assertThat(with.end()).as(with::traced).isEmpty();
+
+        Scenario without = Scenario.protectedBy(Kind.ARBITER, 1, List.of(rule));
+        schedule.accept(without);
+        assertThat(without.end()).as(without::traced).matches("(P1|D1) .*");
+    }
+
+    /** The primary gets the lock while the secondary reaches nobody. */
+    private static void primaryGoesOn(Scenario s) {
+        s.referee().cut(s.second().index);
+        cutLink(s);
+        s.until(() -> s.prim().phase() == Phase.ALONE);
+        s.writes(s.prim(), 0);
+    }
+
+    /** A short cut makes the primary ask for the lock, and the pair goes on. */
+    private static void primaryAsksAndGivesUp(Scenario s) {
+        s.second().pause(s.pulses(3));
+        s.until(() -> s.traced().contains("asks the arbiter"));
+        s.pass(s.pulses(1));
+    }
+
+    /** The waiting secondary reaches the arbiter again. */
+    private static void secondaryAsks(Scenario s) {
+        s.referee().cutFrom[s.second().index] = false;
+        s.referee().cutTo[s.second().index] = false;
+        s.pass(s.timeouts(8));
+    }
+
+    private static void cutLink(Scenario s) {
+        s.cutFrom(s.prim(), true);
+        s.cutFrom(s.second(), true);
+    }
+}
