@@ -155,6 +155,8 @@ bench:
 soak: prepare-test $(BUILT)
 	$(MAKE) sim SEEDS=$(or $(SEEDS),200000) COMMIT=write
 	$(MAKE) sim SEEDS=$(or $(SEEDS),200000) COMMIT=sync
+	$(MAKE) sim SEEDS=$(or $(SEEDS),200000) WITH=arbiter
+	$(MAKE) sim SEEDS=$(or $(SEEDS),200000) WITH=fencing
 	mvn -B -pl sim -am test -Dtest=FarmSeedsTest -Dsurefire.failIfNoSpecifiedTests=false \
 	    -Dsim.farm.seeds=10000 -Dsim.farm.nodes=64 -Dtest.timeout='3 h'
 	mvn -B -pl core test -Dtest='RuleFuzzTest,ModulePropertyTest,XmlReaderAgainstWoodstoxTest' \
