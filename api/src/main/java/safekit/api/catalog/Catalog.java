@@ -28,6 +28,7 @@ public final class Catalog {
         add(ModuleFileOperations.SUBJECT);
         add(DeliveryOperations.SUBJECT);
         add(ClusterOperations.SUBJECT);
+        add(LockOperations.SUBJECT);
         add(DraftOperations.SUBJECT);
         add(WebOperations.SUBJECT);
         add(CertificateOperations.SUBJECT);

@@ -25,6 +25,7 @@ import safekit.core.local.LocalMessage.Request;
 import safekit.core.message.CommandLogLine;
 import safekit.core.mirror.Command;
 import safekit.core.mirror.Order;
+import safekit.node.admin.arbiter.LockStore;
 import safekit.node.admin.configure.Services;
 import safekit.node.admin.handler.JobHandlers;
 import safekit.node.admin.health.ModuleProbe;
@@ -236,6 +237,7 @@ final class Daemon implements AutoCloseable {
                 new FirstModule(home, cluster, topology, here, configParts.delivery()));
         events.register(handlers, modules, cluster, services.nodes(), query);
         notifications.register(handlers, query, shared::lastKnownStatus);
+        new LockStore(home.var().resolve("arbiter")).register(handlers);
         new JobHandlers(jobs).register(handlers);
         handlers.requireComplete();
     }

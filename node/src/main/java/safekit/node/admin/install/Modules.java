@@ -154,7 +154,7 @@ public final class Modules {
         return name;
     }
 
-    private static boolean isName(String name) {
+    public static boolean isName(String name) {
         return NAME.matcher(name).matches() && !name.equals(LAST_CONFIGURATIONS);
     }
 

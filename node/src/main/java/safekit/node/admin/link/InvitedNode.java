@@ -12,6 +12,7 @@ import safekit.core.bytes.Refusal;
 import safekit.core.bytes.Refused;
 import safekit.core.local.LocalMessage.Output;
 import safekit.core.local.LocalMessage.Request;
+import safekit.node.local.LinkConnection;
 
 /** A session with a node that is in no cluster and has shown an invitation code. */
 public final class InvitedNode implements NodeSession {

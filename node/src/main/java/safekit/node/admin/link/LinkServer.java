@@ -9,12 +9,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import safekit.api.catalog.LockOperations;
 import safekit.core.bytes.Refused;
 import safekit.core.local.LocalMessage.Request;
 import safekit.core.wire.ClusterKey;
 import safekit.node.local.Answer;
+import safekit.node.local.LinkConnection;
 import safekit.node.local.RequestLoop;
 
 /**
@@ -135,10 +138,11 @@ public final class LinkServer implements AutoCloseable {
         try (socket;
                 LinkConnection connection = LinkConnection.answer(socket, key, toAuthenticate)) {
             if (pending.remove(socket) && free.tryAcquire()) {
+                var counted = new AtomicBoolean(true);
                 try {
-                    answerRequests(connection, connected);
+                    answerRequests(connection, connected, () -> uncount(counted));
                 } finally {
-                    free.release();
+                    uncount(counted);
                 }
             }
         } catch (IOException | Refused e) {
@@ -150,7 +154,17 @@ public final class LinkServer implements AutoCloseable {
         }
     }
 
-    private void answerRequests(LinkConnection connection, long connected)
+    private void uncount(AtomicBoolean counted) {
+        if (counted.getAndSet(false)) {
+            free.release();
+        }
+    }
+
+    /**
+     * @param uncount exempts the connection from {@link #MAX_SERVED}. The clients of an arbiter
+     *     stay connected, and any number of them must leave room for commands
+     */
+    private void answerRequests(LinkConnection connection, long connected, Runnable uncount)
             throws IOException, InterruptedException {
         var user = new AtomicReference<>("");
         RequestLoop.run(
@@ -159,6 +173,9 @@ public final class LinkServer implements AutoCloseable {
                 new Answer(connection, user::get),
                 (request, answer) -> {
                     user.set(request.user()); // Permission checks use the remote user's identity.
+                    if (request.arguments().indexOf(LockOperations.LOCK.name()) == 0) {
+                        uncount.run();
+                    }
                     return answerInTime(request, connected, answer);
                 },
                 () -> closed);

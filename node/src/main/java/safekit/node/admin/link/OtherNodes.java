@@ -20,6 +20,7 @@ import safekit.core.config.cluster.Node;
 import safekit.core.wire.ClusterKey;
 import safekit.node.cluster.Cluster;
 import safekit.node.home.Home;
+import safekit.node.local.LinkConnection;
 import safekit.node.local.MessageChannel;
 
 /** Reaches the daemons of the other nodes of a cluster. Immutable. */

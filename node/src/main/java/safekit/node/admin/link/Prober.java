@@ -17,6 +17,7 @@ import safekit.core.local.LocalMessage.Request;
 import safekit.core.wire.ClusterKey;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.OwnNode;
+import safekit.node.local.LinkConnection;
 
 /**
  * Finds out what answers at an address, with the handshake of every connection between daemons. It

@@ -27,6 +27,7 @@ import safekit.core.message.CommandText;
 import safekit.node.admin.operation.Json;
 import safekit.node.local.Answer;
 import safekit.node.local.CommandGuard;
+import safekit.node.local.LinkConnection;
 
 /**
  * Runs one command on several nodes of the cluster at the same time, and shows their answers one

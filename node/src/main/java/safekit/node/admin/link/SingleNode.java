@@ -17,6 +17,7 @@ import safekit.core.local.LocalMessage.Output;
 import safekit.core.local.LocalMessage.Request;
 import safekit.node.admin.operation.Workload;
 import safekit.node.local.Answer;
+import safekit.node.local.LinkConnection;
 
 /** Runs one web request on one node, with a timeout, and passes on that node's JSON unchanged. */
 final class SingleNode {

@@ -22,6 +22,7 @@ import safekit.core.local.LocalCodec;
 import safekit.core.local.LocalMessage.Request;
 import safekit.core.wire.ClusterKey;
 import safekit.core.wire.KeyExchange;
+import safekit.node.local.LinkConnection;
 
 /** Callers that have not authenticated yet cannot keep other nodes from sending commands. */
 class LinkServerTest {

@@ -1,4 +1,4 @@
-package safekit.node.admin.link;
+package safekit.node.local;
 
 import java.io.EOFException;
 import java.io.IOException;
@@ -29,16 +29,15 @@ import safekit.core.local.LocalMessage.Request;
 import safekit.core.wire.ClusterKey;
 import safekit.core.wire.KeyExchange;
 import safekit.core.wire.Sealer;
-import safekit.node.local.MessageChannel;
 
 /**
- * One end of an encrypted connection between the daemons of two nodes. A peer that takes nothing
+ * One end of an encrypted connection to the safeadmin of another node. A peer that takes nothing
  * for {@link #PATIENCE} counts as gone. While nothing is sent, the kernel asks whether the other
  * machine is still there, and the connection ends when it is not.
  */
-final class LinkConnection implements MessageChannel {
+public final class LinkConnection implements MessageChannel {
     /** How long the other end may take to greet, and to take what is sent. */
-    static final Duration PATIENCE = Duration.ofSeconds(10);
+    public static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private static final Duration FOR_EVER = Duration.ZERO;
     private static final int LARGEST =
@@ -64,6 +63,7 @@ final class LinkConnection implements MessageChannel {
     private final Selector writable;
     private final LocalDecoder decoder = new LocalDecoder();
     private volatile boolean asked;
+    private volatile Duration readTimeout = FOR_EVER;
     private final LinkSeal outgoing;
     private final LinkSeal incoming;
 
@@ -112,12 +112,12 @@ final class LinkConnection implements MessageChannel {
     }
 
     /** Connects to the daemon at this address, which must have the same key. */
-    static LinkConnection to(InetSocketAddress address, ClusterKey key, Duration patience)
+    public static LinkConnection to(InetSocketAddress address, ClusterKey key, Duration patience)
             throws IOException, Refused {
         return to(address, key, patience, PATIENCE);
     }
 
-    static LinkConnection to(
+    public static LinkConnection to(
             InetSocketAddress address, ClusterKey key, Duration toConnect, Duration toGreet)
             throws IOException, Refused {
         SocketChannel socket = SocketChannel.open();
@@ -131,7 +131,7 @@ final class LinkConnection implements MessageChannel {
     }
 
     /** Answers a caller. Returns when it has shown, within the limit, that it has the same key. */
-    static LinkConnection answer(SocketChannel socket, ClusterKey key, Duration limit)
+    public static LinkConnection answer(SocketChannel socket, ClusterKey key, Duration limit)
             throws IOException, Refused {
         return new LinkConnection(socket, key, false, limit);
     }
@@ -169,8 +169,13 @@ final class LinkConnection implements MessageChannel {
         }
     }
 
+    /** From now on, {@link #receive} fails when nothing arrives for this time. */
+    public void setReadTimeout(Duration timeout) {
+        readTimeout = timeout;
+    }
+
     /** The address of this machine that the connection uses. */
-    String ownAddress() throws IOException {
+    public String ownAddress() throws IOException {
         return ((InetSocketAddress) socket.getLocalAddress()).getAddress().getHostAddress();
     }
 
@@ -202,8 +207,9 @@ final class LinkConnection implements MessageChannel {
         try {
             LocalMessage message = decoder.next();
             while (message == null) {
-                int length = length(read(Integer.BYTES, asked ? PATIENCE : FOR_EVER), LARGEST);
-                decoder.add(incoming.open(read(length, PATIENCE)));
+                Duration limit = readTimeout.isZero() ? PATIENCE : readTimeout;
+                int length = length(read(Integer.BYTES, asked ? limit : readTimeout), LARGEST);
+                decoder.add(incoming.open(read(length, limit)));
                 message = decoder.next();
             }
             asked = false;
@@ -270,8 +276,8 @@ final class LinkConnection implements MessageChannel {
     }
 
     private static SocketTimeoutException timeout(Duration time) {
-        return new SocketTimeoutException(
-                "it has not answered for %d s".formatted(time.toSeconds()));
+        String shown = time.toSeconds() == 0 ? time.toMillis() + " ms" : time.toSeconds() + " s";
+        return new SocketTimeoutException("it has not answered for " + shown);
     }
 
     @Override

@@ -1,0 +1,48 @@
+package safekit.api.catalog;
+
+import static safekit.api.Common.MODULE;
+
+import safekit.api.Done;
+import safekit.api.Operation;
+import safekit.api.Operation.Group;
+import safekit.api.Operation.Subject;
+import safekit.api.Operation.Trait;
+import safekit.api.Parameter;
+import safekit.api.Role;
+import safekit.api.cluster.LockReply;
+
+/** The requests to an arbiter (docs/protocol/orders.md). Their names and keys are a wire format. */
+public final class LockOperations {
+    static final Subject SUBJECT = new Subject(Group.MODULES);
+
+    public static final Parameter<String> PAIR =
+            Parameter.text("pair")
+                    .required()
+                    .described("the module's nodes, in the cluster's order");
+    public static final Parameter<String> POSITION =
+            Parameter.choice("position", "0", "1").required().described("the sender in the pair");
+    public static final Parameter<String> TYPE =
+            Parameter.choice("type", "ASK", "RELEASE")
+                    .required()
+                    .described("what the sender wants");
+    public static final Parameter<Long> NUMBER =
+            Parameter.longNumber("number").required().described("the number of the request");
+    public static final Parameter<Long> EPOCH =
+            Parameter.longNumber("epoch").required().described("the epoch that the sender knows");
+
+    public static final Operation<LockReply> LOCK =
+            SUBJECT.action("arbiter lock", Role.ADMIN, LockReply.class)
+                    .summary("ask for a module's lock, or release it")
+                    .with(MODULE, PAIR, POSITION, TYPE, NUMBER, EPOCH)
+                    .is(Trait.PEER, Trait.UNAUDITED)
+                    .add();
+
+    public static final Operation<Done> FORGET =
+            SUBJECT.action("arbiter forget", Role.ADMIN)
+                    .summary("delete the record of a module's lock")
+                    .with(MODULE)
+                    .is(Trait.PEER, Trait.UNAUDITED)
+                    .add();
+
+    private LockOperations() {}
+}
