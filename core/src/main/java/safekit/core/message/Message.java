@@ -183,6 +183,7 @@ public enum Message {
     ARBITER_DOWN(960, E, "heart", "The arbiter does not answer"),
     ARBITER_UP(961, E, "heart", "The arbiter answers again"),
     ARBITER_GRANTED(962, C, "heart", "The arbiter has granted the lock: going on without <node>"),
+    ARBITER_UNREACHABLE(970, E, "heart", "The arbiter <node> cannot be reached: <reason>"),
     FENCING_BEGUN(963, C, "heart", "Fencing <node>: no heartbeat"),
     FENCING_DONE(964, C, "heart", "Fencing of <node> succeeded: it is powered off"),
     MAY_NOT_SERVE_ALONE(965, C, "heart", "This node may not serve without <node>: <reason>"),

@@ -67,6 +67,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
     private final FailoverFigures failovers;
     private final DiskWatch disk;
     private final StoredRivalKey rivalKey;
+    private final ArbiterLink arbiter;
     private @Nullable Heartbeats heartbeats;
     private @Nullable RefusedTraffic refused;
     private Witnesses witnesses;
@@ -96,6 +97,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
         hardware = new PeerHardware(setup.home(), sender);
         figures = new StreamFigures(parts.board(), means.replication()::figures);
         copy = new CopyResources(parts.board(), means.replication()::progress);
+        arbiter = new ArbiterLink(parts, loop);
         failovers = new FailoverFigures(parts.board());
         disk =
                 new DiskWatch(
@@ -105,6 +107,10 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
                         setup.home().userVar().resolve("rival.key"),
                         !idle.tuple().peer().isEmpty(),
                         problem -> parts.journal().write(Message.PRINT_EVENT.line(problem)));
+    }
+
+    ArbiterLink arbiter() {
+        return arbiter;
     }
 
     StoredRivalKey rivalKey() {
@@ -197,6 +203,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
                 means.replication().execute(beat);
             }
             case Effect.TellRival(var beat) -> Objects.requireNonNull(heartbeats).tellRival(beat);
+            case Effect.TellArbiter(var request) -> arbiter.tell(request);
             case Effect.TestWitness(long token) ->
                     witnesses.ask(
                             reached ->

@@ -10,10 +10,11 @@ import safekit.core.bytes.Refusal;
 import safekit.core.config.cluster.ClusterChange;
 import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.module.PairChanges;
+import safekit.core.config.module.network.Heart;
 import safekit.core.failover.Resources;
 import safekit.core.mirror.Beat;
 import safekit.core.mirror.Event;
-import safekit.core.mirror.Settings;
+import safekit.core.mirror.MirrorState;
 import safekit.core.wire.ResourcesCodec;
 import safekit.core.wire.RivalKey;
 import safekit.node.heartbeat.Heartbeats;
@@ -68,10 +69,12 @@ final class MirrorLinks implements ClusterMove.Module {
             throw new IOException("no heartbeat can use its local address: " + setup.routes());
         }
         parts.showEncryption(setup.key() != null);
+        edge.arbiter().use(setup);
     }
 
     void close() {
         heartbeats.close();
+        edge.arbiter().close();
     }
 
     /** The silence after which the peer counts as lost. */
@@ -120,6 +123,7 @@ final class MirrorLinks implements ClusterMove.Module {
     private void speak(ModuleSetup next) throws IOException {
         heartbeats = heartbeats.move(next.identity(), next.key(), next.routes());
         edge.connect(heartbeats);
+        edge.arbiter().use(next);
         loop.pulse(next.settings().pulseNanos());
         loop.raise(now -> new Event.HeartSet(now, next.settings().hearing()));
         loop.raise(now -> new Event.NamesSet(now, next.nodeName(), next.peerName()));
@@ -152,6 +156,11 @@ final class MirrorLinks implements ClusterMove.Module {
         return new ModuleProcess.Links() {
             @Override
             public String refusal() {
+                if (!hasSameProtection(next) && needsProtection()) {
+                    return ("%1$s is unreachable, so the protection against split brain cannot change"
+                                    + " now. Bring %1$s back, or first run: safekit stop -m %2$s")
+                            .formatted(setup.peerName(), setup.home().name());
+                }
                 return edge.state().peerRuns() ? whileBothRun(next) : "";
             }
 
@@ -171,9 +180,27 @@ final class MirrorLinks implements ClusterMove.Module {
         return next.identity().cluster() != setup.identity().cluster();
     }
 
+    private boolean hasSameProtection(ModuleSetup next) {
+        return next.settings().protection().equals(setup.settings().protection())
+                && Objects.equals(ArbiterLink.nodeOf(next), ArbiterLink.nodeOf(setup));
+    }
+
+    /**
+     * Whether the protection is deciding if this node may go on alone. Changing it now would force
+     * that decision.
+     */
+    private boolean needsProtection() {
+        MirrorState state = edge.state();
+        return switch (state.phase()) {
+            case PRIMARY, SECONDARY, HANDING, ACCEPTING -> state.missesHeartbeats();
+            default -> state.waitsFor().equals(state.settings().protection().rule());
+        };
+    }
+
     private boolean isSame(ModuleSetup next) {
         return next.routes().equals(setup.routes())
                 && next.hasKeyOf(setup)
+                && hasSameProtection(next)
                 && next.settings().hearing().equals(setup.settings().hearing())
                 && Objects.equals(next.config().replicationLan(), setup.config().replicationLan());
     }
@@ -183,14 +210,14 @@ final class MirrorLinks implements ClusterMove.Module {
      * then both must hear each other, and must agree on when one is lost.
      */
     private String whileBothRun(ModuleSetup next) {
-        Settings.Hearing then = next.settings().hearing();
-        Settings.Hearing now = setup.settings().hearing();
+        Heart then = Objects.requireNonNull(next.config().heart());
+        Heart now = Objects.requireNonNull(setup.config().heart());
         List<String> reasons =
                 PairChanges.reasons(
                         !next.hasKeyOf(setup)
                                 && (!isMove(next) || next.hasOwnKey() || setup.hasOwnKey()),
-                        then.pulseNanos() != now.pulseNanos()
-                                || then.timeoutNanos() != now.timeoutNanos(),
+                        !then.shortestPulse().equals(now.shortestPulse())
+                                || !then.longestTimeout().equals(now.longestTimeout()),
                         setup.routes().stream().anyMatch(route -> isHeardThen(route, next)));
         return reasons.isEmpty()
                 ? ""

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.checker.Checker;
+import safekit.core.config.module.network.Arbiter;
 import safekit.core.config.module.network.Heart;
 import safekit.core.config.module.network.Heartbeat;
 import safekit.core.config.module.replication.Rfs;
@@ -27,7 +28,7 @@ final class MirrorSettings {
                 node,
                 pair.get(node),
                 pair.get(1 - node),
-                heart.shortestPulse().toNanos(),
+                pulse(heart).toNanos(),
                 heart.longestTimeout().toNanos(),
                 timeouts,
                 heartbeats.stream().map(Heartbeat::ident).toList(),
@@ -40,8 +41,21 @@ final class MirrorSettings {
                 rfs != null && rfs.scripts(),
                 CHECKPOINT.toNanos(),
                 rfs != null && !rfs.reintegration().syncAt().isEmpty(),
-                Protection.NONE,
+                protection(heart),
                 List.of());
+    }
+
+    private static Protection protection(Heart heart) {
+        Arbiter arbiter = heart.arbiter();
+        return arbiter == null ? Protection.NONE : Protection.arbiter(arbiter.timeout().toNanos());
+    }
+
+    /** With an arbiter, several heartbeats must fit into its short timeout. */
+    private static Duration pulse(Heart heart) {
+        Arbiter arbiter = heart.arbiter();
+        Duration configured = heart.shortestPulse();
+        Duration longest = arbiter == null ? configured : arbiter.timeout().dividedBy(8);
+        return configured.compareTo(longest) < 0 ? configured : longest;
     }
 
     private static Settings.Preferred preferred(DefaultPrim word) {
