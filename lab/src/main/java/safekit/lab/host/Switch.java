@@ -2,8 +2,10 @@ package safekit.lab.host;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The switches of a lab: a network namespace with one bridge per lan, the ports of the hosts, and
@@ -14,7 +16,7 @@ final class Switch {
     private final List<Lan> lans;
     private final Map<String, Integer> numbers = new LinkedHashMap<>();
     private final List<Cut> cuts = new ArrayList<>();
-    private final List<String> paused = new ArrayList<>();
+    private final Set<String> paused = new LinkedHashSet<>();
 
     Switch(String name, List<Lan> lans) {
         this.namespace = NetworkNamespace.create(name);

@@ -17,6 +17,7 @@ import safekit.lab.host.Await;
  * @param interfaceCheck whether a lost carrier of the virtual address's interface counts
  * @param replication attributes of {@code <rfs>}
  * @param witness address of the split-brain witness, empty for none
+ * @param arbiter the timeout of the arbiter node3, zero for none
  */
 public record NotesModule(
         Duration timeout,
@@ -25,7 +26,8 @@ public record NotesModule(
         boolean failover,
         boolean interfaceCheck,
         SortedMap<String, String> replication,
-        String witness) {
+        String witness,
+        Duration arbiter) {
     /** The name of the module under test. */
     public static final String NAME = "notes";
 
@@ -54,7 +56,8 @@ public record NotesModule(
                 true,
                 false,
                 replication,
-                "");
+                "",
+                Duration.ZERO);
     }
 
     private static String seconds(int usual) {
@@ -63,26 +66,41 @@ public record NotesModule(
 
     public NotesModule withTimeout(Duration chosen) {
         return new NotesModule(
-                chosen, pulses, defaultprim, failover, interfaceCheck, replication, witness);
+                chosen,
+                pulses,
+                defaultprim,
+                failover,
+                interfaceCheck,
+                replication,
+                witness,
+                arbiter);
     }
 
     public NotesModule withPulses(int chosen) {
         return new NotesModule(
-                timeout, chosen, defaultprim, failover, interfaceCheck, replication, witness);
+                timeout,
+                chosen,
+                defaultprim,
+                failover,
+                interfaceCheck,
+                replication,
+                witness,
+                arbiter);
     }
 
     public NotesModule withDefaultprim(String chosen) {
         return new NotesModule(
-                timeout, pulses, chosen, failover, interfaceCheck, replication, witness);
+                timeout, pulses, chosen, failover, interfaceCheck, replication, witness, arbiter);
     }
 
     public NotesModule withoutFailover() {
         return new NotesModule(
-                timeout, pulses, defaultprim, false, interfaceCheck, replication, witness);
+                timeout, pulses, defaultprim, false, interfaceCheck, replication, witness, arbiter);
     }
 
     public NotesModule withInterfaceCheck() {
-        return new NotesModule(timeout, pulses, defaultprim, failover, true, replication, witness);
+        return new NotesModule(
+                timeout, pulses, defaultprim, failover, true, replication, witness, arbiter);
     }
 
     /** These settings with an attribute of {@code <rfs>} replaced. */
@@ -90,13 +108,33 @@ public record NotesModule(
         var all = new TreeMap<>(replication);
         all.put(attribute, value);
         return new NotesModule(
-                timeout, pulses, defaultprim, failover, interfaceCheck, all, witness);
+                timeout, pulses, defaultprim, failover, interfaceCheck, all, witness, arbiter);
     }
 
     /** These settings with a split-brain witness at this address. */
     public NotesModule withWitness(String address) {
         return new NotesModule(
-                timeout, pulses, defaultprim, failover, interfaceCheck, replication, address);
+                timeout,
+                pulses,
+                defaultprim,
+                failover,
+                interfaceCheck,
+                replication,
+                address,
+                arbiter);
+    }
+
+    /** These settings with an arbiter. A {@link Pair} that is opened with them has a third host. */
+    public NotesModule withArbiter(Duration chosen) {
+        return new NotesModule(
+                timeout,
+                pulses,
+                defaultprim,
+                failover,
+                interfaceCheck,
+                replication,
+                witness,
+                chosen);
     }
 
     public NotesModule withSlowCopy(int kilobytesPerSecond) {
@@ -121,7 +159,7 @@ public record NotesModule(
          <service mode="mirror"%s failover="%s">
           <heart pulse="%dms" timeout="%dms">
            <heartbeat name="default"/>
-           <heartbeat name="private" ident="flow"/>
+           <heartbeat name="private" ident="flow"/>%s
           </heart>
           <vip><interface_list><interface check="%s" arpreroute="on"><real_interface>
            <virtual_addr addr="%s" where="one_side_alias" check="on"/>
@@ -141,6 +179,7 @@ public record NotesModule(
                         failover ? "on" : "off",
                         pulse().toMillis(),
                         timeout.toMillis(),
+                        arbiterElement(),
                         check,
                         virtualAddress,
                         rfs,
@@ -148,6 +187,13 @@ public record NotesModule(
                         directory,
                         PORT,
                         check());
+    }
+
+    private String arbiterElement() {
+        return arbiter.isZero()
+                ? ""
+                : "<arbiter node=\"%s\" timeout=\"%dms\"/>"
+                        .formatted(Pair.ARBITER, arbiter.toMillis());
     }
 
     private String check() {

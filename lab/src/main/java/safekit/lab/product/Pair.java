@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import safekit.lab.host.Await;
@@ -31,10 +32,16 @@ public final class Pair implements AutoCloseable {
     private static final Duration EQUAL = Duration.ofSeconds(60);
     private static final Set<String> PAIRED = Set.of("PRIM Ready", "SECOND Ready");
 
+    static final String ARBITER = "node3";
+
     private final Lab lab;
     private final Node node1;
     private final Node node2;
     private final Await.Progress progress;
+
+    /** The two nodes, and the arbiter if the module has one. */
+    private final List<Node> cluster = new ArrayList<>();
+
     private boolean everPaired;
 
     private Pair(Lab lab, Await.Progress progress) {
@@ -42,6 +49,7 @@ public final class Pair implements AutoCloseable {
         this.progress = progress;
         this.node1 = new Node(lab.host("node1"), NotesModule.NAME, progress);
         this.node2 = new Node(lab.host("node2"), NotesModule.NAME, progress);
+        cluster.addAll(List.of(node1, node2));
         lab.client();
     }
 
@@ -69,8 +77,12 @@ public final class Pair implements AutoCloseable {
         try {
             pair.node1.install(dist);
             pair.node2.install(older(dist));
-            Node.boot(pair.nodes());
-            Clusters.configure(lab, pair.nodes());
+            if (!module.arbiter().isZero()) {
+                pair.cluster.add(new Node(lab.host(ARBITER), NotesModule.NAME, progress));
+                pair.arbiter().install(dist);
+            }
+            Node.boot(pair.cluster);
+            Clusters.configure(lab, pair.cluster);
             pair.nodes().forEach(pair::installModule);
             pair.configure(module);
             return pair;
@@ -119,6 +131,11 @@ public final class Pair implements AutoCloseable {
         return List.of(node1, node2);
     }
 
+    /** The third host of a pair that was opened with an arbiter. It has no module. */
+    public Node arbiter() {
+        return cluster.get(2);
+    }
+
     public String virtualAddress() {
         return lab.lans().getFirst().address(VIRTUAL);
     }
@@ -136,11 +153,14 @@ public final class Pair implements AutoCloseable {
 
     /** Applies this configuration on both nodes; the module must be stopped. */
     public void configure(NotesModule module) {
-        for (Node node : nodes()) {
-            Path file = node.safe().resolve("modules/" + NotesModule.NAME + "/conf/userconfig.xml");
-            write(node.host(), file, module.userconfig(virtualAddress(), "" + node.replicated()));
-            node.prepareModule("config").orThrow();
-        }
+        nodes().forEach(node -> reconfigure(node, module).orThrow());
+    }
+
+    /** Tries to apply this configuration on one node. */
+    public Outcome reconfigure(Node node, NotesModule module) {
+        Path file = node.safe().resolve("modules/" + NotesModule.NAME + "/conf/userconfig.xml");
+        write(node.host(), file, module.userconfig(virtualAddress(), "" + node.replicated()));
+        return node.prepareModule("config");
     }
 
     /** Brings the pair into a state: both nodes run, nothing is cut, and the module is stopped. */
@@ -205,8 +225,8 @@ public final class Pair implements AutoCloseable {
     /** Ends cuts, pauses and power-offs that an earlier test has left. */
     private void repair() {
         lab.heal();
-        nodes().stream().filter(node -> node.host().isOn()).forEach(node -> node.host().resume());
-        nodes().stream().filter(node -> !node.daemonAnswers()).forEach(Node::boot);
+        cluster.stream().filter(node -> node.host().isOn()).forEach(node -> node.host().resume());
+        cluster.stream().filter(node -> !node.daemonAnswers()).forEach(Node::boot);
     }
 
     /** Sets a mark: later questions about logs are about lines written from now on. */

@@ -1,0 +1,203 @@
+package safekit.lab.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIf;
+import safekit.lab.host.Cut;
+import safekit.lab.product.Node;
+
+/**
+ * PostgreSQL under pgbench on a mirror with an arbiter: whatever is lost, no acknowledged
+ * transaction is missing afterwards, and nothing is quarantined.
+ */
+@EnabledIf(
+        value = "safekit.lab.acceptance.PostgresTest#isInstalled",
+        disabledReason = "PostgreSQL is not installed: apt-get install postgresql")
+@Tag("slow")
+@TakesMinutes
+class ArbiterPostgresTest extends WithArbiter {
+    private static final int ROUNDS = Integer.getInteger("arbiter.rounds", 30);
+
+    private Postgres postgres;
+
+    @BeforeAll
+    void postgres_is_the_application() {
+        pair.nodes().forEach(Postgres::installOn);
+        pair.configure(MODULE);
+        pair.paired();
+        postgres = new Postgres(pair);
+        postgres.begin();
+    }
+
+    @AfterAll
+    void stop_the_load() {
+        if (postgres != null) {
+            postgres.close();
+            System.out.println("arbiter: " + postgres.commits() + " commits were acknowledged");
+        }
+    }
+
+    @AfterEach
+    void the_pair_recovers_with_every_transaction() {
+        protectedPair();
+        serves();
+        for (Node node : pair.nodes()) {
+            String quarantine = node.safevar() + "/modules/" + node.module() + "/quarantine";
+            assertThat(
+                            node.sh("test ! -e %1$s || ls -A %1$s".formatted(quarantine))
+                                    .orThrow()
+                                    .out())
+                    .as("the quarantine of " + node.name())
+                    .isEmpty();
+        }
+    }
+
+    private void serves() {
+        postgres.awaitProgress(PROGRESS);
+        postgres.nothingIsLost();
+    }
+
+    private void goesOnAlone(Node node) {
+        node.becomes("ALONE Ready").logged(GRANTED);
+        serves();
+    }
+
+    private void loseArbiter(Node observer) {
+        arbiter.host().powerOff();
+        awaitResource(observer, "arbiter.state", "down");
+    }
+
+    @Test
+    void nothing_stops_when_the_arbiter_is_lost() {
+        loseArbiter(protectedPair());
+        serves();
+        pair.nodes().forEach(node -> node.neverLogged("Local state <any>"));
+    }
+
+    @Test
+    void the_secondary_goes_on_when_the_primary_is_lost() {
+        Node primary = protectedPair();
+        primary.host().powerOff();
+        goesOnAlone(pair.peer(primary));
+    }
+
+    @Test
+    void the_primary_goes_on_when_the_secondary_and_later_the_arbiter_are_lost() {
+        Node primary = protectedPair();
+        pair.peer(primary).host().powerOff();
+        goesOnAlone(primary);
+        primary.mark();
+        loseArbiter(primary);
+        serves();
+        primary.neverLogged("Local state <any>");
+    }
+
+    @Test
+    void the_primary_keeps_the_lock_over_a_restart_of_the_arbiter_when_the_link_is_cut() {
+        Node primary = protectedPair();
+        Node secondary = pair.peer(primary);
+        pair.lab().cut(Cut.between(primary.name(), secondary.name()));
+        goesOnAlone(primary);
+        secondary.becomes("WAIT NotReady");
+
+        pair.lab().cut(Cut.between(primary.name(), arbiter.name()));
+        loseArbiter(secondary);
+        arbiter.boot();
+        awaitResource(secondary, "arbiter.lock", "remote");
+        serves();
+        secondary.neverLogged(GRANTED);
+    }
+
+    @Test
+    void the_survivor_waits_for_an_arbiter_that_was_lost_first() {
+        Node primary = protectedPair();
+        Node secondary = pair.peer(primary);
+        loseArbiter(secondary);
+        primary.host().powerOff();
+        secondary.becomes("WAIT NotReady").logged(REFUSED);
+        arbiter.boot();
+        goesOnAlone(secondary);
+    }
+
+    @Test
+    void a_wiped_arbiter_does_not_grant_the_lock_a_second_time() {
+        Node primary = protectedPair();
+        Node secondary = pair.peer(primary);
+        pair.lab().cut(Cut.between(primary.name(), secondary.name()));
+        goesOnAlone(primary);
+        secondary.becomes("WAIT NotReady");
+
+        arbiter.killDaemon();
+        arbiter.sh("rm -r " + arbiter.safevar().resolve("arbiter")).orThrow();
+        arbiter.boot();
+        awaitResource(secondary, "arbiter.lock", "unconfirmed");
+        serves();
+        secondary.neverLogged(GRANTED);
+    }
+
+    /** {@code arbiter.rounds} sets the number of rounds; {@code arbiter.seed} repeats a run. */
+    @Test
+    @Timeout(value = 1, unit = TimeUnit.DAYS)
+    void no_transaction_is_lost_in_random_partitions_and_pauses() {
+        long seed = Long.getLong("arbiter.seed", System.nanoTime());
+        System.out.println("arbiter: -Darbiter.seed=" + seed);
+        var random = new Random(seed);
+        for (int round = 1; round <= ROUNDS; round++) {
+            Node primary = protectedPair();
+            var faults = new ArrayList<String>();
+            for (int count = 1 + random.nextInt(2); count > 0; count--) {
+                faults.add(fault(random));
+                lasts(TIMEOUT.multipliedBy(random.nextInt(5, 30)).dividedBy(10));
+            }
+            the_pair_recovers_with_every_transaction();
+            System.out.printf(
+                    "arbiter, round %d: %s; primary %s, then %s%n",
+                    round, String.join(", ", faults), primary.name(), pair.primary().name());
+        }
+    }
+
+    private String fault(Random random) {
+        var hosts = new ArrayList<>(List.of(node1, node2, arbiter));
+        Collections.shuffle(hosts, random);
+        String one = hosts.get(0).name();
+        String other = hosts.get(1).name();
+        return switch (random.nextInt(4)) {
+            case 0 -> {
+                pair.lab().cut(Cut.between(one, other));
+                yield "cut between " + one + " and " + other;
+            }
+            case 1 -> {
+                pair.lab().cut(Cut.oneWay(one, other));
+                yield "cut from " + one + " to " + other;
+            }
+            case 2 -> {
+                pair.lab().cut(Cut.around(one));
+                yield one + " isolated";
+            }
+            default -> {
+                hosts.get(0).host().pause();
+                yield one + " paused";
+            }
+        };
+    }
+
+    private static void lasts(Duration fault) {
+        long end = System.nanoTime() + fault.toNanos();
+        while (System.nanoTime() - end < 0) {
+            LockSupport.parkNanos(end - System.nanoTime());
+        }
+    }
+}
