@@ -7420,6 +7420,8 @@ components:
             $ref: '#/components/schemas/ClusterStatusInstance'
         commit:
           $ref: '#/components/schemas/ClusterStatusCommit'
+        protection:
+          $ref: '#/components/schemas/ClusterStatusProtection'
       required:
       - module
       - mode
@@ -7441,6 +7443,22 @@ components:
       - node
       - heard
       - silence
+    ClusterStatusProtection:
+      type: object
+      properties:
+        kind:
+          type: string
+        arbiter:
+          type: string
+        health:
+          type: string
+        text:
+          type: string
+      required:
+      - kind
+      - arbiter
+      - health
+      - text
     ClusterStatusSuspended:
       type: object
       properties:

@@ -133,7 +133,7 @@ test('a lan and a third node are added', async ({ page }) => {
   await button(page, 'Save and apply').click();
   await expect(page.getByText('node2 has applied the configuration.')).toBeVisible();
   await expect(page.getByText('The change was not completed for node3.')).toBeVisible();
-  await expect(page.getByText(/does not wait for this code/)).toBeVisible();
+  await expect(page.getByText(/has no invitation with this code/)).toBeVisible();
   await review(page, 'cluster-failed');
   await button(page, 'Back').click();
   await invite(page, node3);

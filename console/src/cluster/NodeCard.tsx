@@ -30,6 +30,9 @@ interface Props {
   silence?: string;
 }
 
+/** What the API reports for a node when it knows no more specific reason. */
+const NO_HEARTBEAT = 'nothing is heard of it';
+
 export function NodeCard({ node, layout, applied, silence }: Props) {
   const { t } = useTranslation('cluster');
   const isConnected = node === layout.node;
@@ -59,7 +62,9 @@ export function NodeCard({ node, layout, applied, silence }: Props) {
       </CardTitle>
       <CardBody>
         <Stack hasGutter>
-          {silence && <p>{sentence(capitalized(silence))}</p>}
+          {silence && (
+            <p>{silence === NO_HEARTBEAT ? t('noHeartbeat') : sentence(capitalized(silence))}</p>
+          )}
           {applied && (
             <p>
               <Trans t={t} i18nKey="appliedOn" components={{ date: <Time at={applied.time} /> }} />

@@ -29,6 +29,8 @@ export interface ModuleView {
   layout?: Schema<'LayoutModule'>;
   /** Absent while the report is about other states than the current ones. */
   report?: Pick<Schema<'ClusterStatusModule'>, 'serving' | 'safe'>;
+  /** Absent unless the module is a mirror that is started on a reachable node. */
+  protection?: Schema<'ClusterStatusProtection'>;
   /** The level of the module's worst problem. */
   level: string;
   isInMaintenance: boolean;
@@ -78,6 +80,7 @@ export function moduleView(
     nodes,
     layout,
     report: report && isCurrent ? { serving: report.serving, safe: report.safe } : undefined,
+    protection: report?.protection,
     level: matter?.level ?? 'well',
     isInMaintenance: status.matters.some(
       (each) => each.module === module && each.suspension?.kind === 'maintenance',

@@ -5,7 +5,8 @@ import { useTranslation } from 'react-i18next';
 import { api, result } from '../api/client';
 import type { Schema } from '../api/types';
 import { own } from '../live/cluster';
-import { useLiveQuery } from '../live/hooks';
+import { useLiveQuery, useStatus } from '../live/hooks';
+import { Protection } from '../monitoring/Protection';
 import { Fact, Facts } from './Fact';
 import { FromNode } from './FromNode';
 
@@ -78,6 +79,9 @@ function Section({ title, children }: { title: string; children: ReactNode }) {
 
 function Configuration({ layout, node }: { layout: Schema<'LayoutModule'>; node: string }) {
   const { t } = useTranslation('module');
+  const protection = useStatus().data?.modules.find(
+    (each) => each.module === layout.module,
+  )?.protection;
   return (
     <Section title={t('information.configuration', { module: layout.module, node })}>
       <Fact term={t('nodes.label')}>{layout.nodes.join(', ')}</Fact>
@@ -91,6 +95,9 @@ function Configuration({ layout, node }: { layout: Schema<'LayoutModule'>; node:
       </Fact>
       <Fact term={t('information.farmLans')}>{layout.farmLans}</Fact>
       <Fact term={t('information.directories')}>{layout.replication?.directories}</Fact>
+      <Fact term={t('information.protection')}>
+        {protection && <Protection view={{ protection }} />}
+      </Fact>
       <Fact term={t('information.witness')}>
         {layout.mode === 'mirror' &&
           t(layout.witness ? 'information.configured' : 'information.notConfigured')}

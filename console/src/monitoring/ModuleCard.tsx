@@ -8,6 +8,7 @@ import type { ModuleView } from '../live/moduleView';
 import { formatList } from '../ui/format';
 import { FarmDiagram, MirrorDiagram } from './Diagrams';
 import { NodeCell } from './NodeTile';
+import { Protection } from './Protection';
 import { summaryOf } from './summary';
 import { ToneIcon } from './ToneIcon';
 
@@ -30,6 +31,7 @@ export function ModuleCard({ view }: { view: ModuleView }) {
       </div>
       <Sentence view={view} />
       {isPair ? <MirrorDiagram view={view} /> : <FarmDiagram view={view} />}
+      <Protection view={view} />
       <div className="sk-page-links">
         {pages.map((page) => (
           <Link key={page} to={modulePath(module, page)}>

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import safekit.api.Printer;
 import safekit.api.Result;
+import safekit.core.status.Member;
 
 /**
  * The cluster configuration that each node has applied.
@@ -32,6 +33,8 @@ public record ClusterSignatures(List<Node> nodes, Map<String, String> unreachabl
     }
 
     static void printUnreachable(Map<String, String> reasons, Printer out) {
-        reasons.forEach((node, why) -> out.errorLine("%s is not listed: %s".formatted(node, why)));
+        reasons.forEach(
+                (node, why) ->
+                        out.errorLine("%s is not listed: %s".formatted(node, Member.explain(why))));
     }
 }

@@ -15,6 +15,8 @@ import safekit.core.status.CommitState;
 import safekit.core.status.Condition;
 import safekit.core.status.Matter;
 import safekit.core.status.Member;
+import safekit.core.status.ProtectionState;
+import safekit.core.status.ProtectionSummary;
 import safekit.core.status.ReportedProblem;
 import safekit.core.status.StatusReport;
 import safekit.core.status.Suspension;
@@ -51,7 +53,34 @@ public record ClusterStatus(
             String data,
             boolean safe,
             List<Instance> nodes,
-            @Nullable Commit commit) {}
+            @Nullable Commit commit,
+            @Nullable Protection protection) {}
+
+    /**
+     * What protects a mirror against split brain, as in {@link ProtectionSummary}.
+     *
+     * @param kind {@code none}, {@code witness}, {@code arbiter} or {@code fencing}
+     * @param health {@code working}, {@code failing} or {@code unknown}
+     */
+    public record Protection(String kind, String arbiter, String health, String text) {
+        static @Nullable Protection of(@Nullable ProtectionSummary summary) {
+            return summary == null
+                    ? null
+                    : new Protection(
+                            word(summary.kind()),
+                            summary.arbiter(),
+                            word(summary.health()),
+                            summary.text());
+        }
+
+        ProtectionSummary toSummary() {
+            return new ProtectionSummary(
+                    constant(ProtectionState.Kind.class, kind),
+                    arbiter,
+                    constant(ProtectionSummary.Health.class, health),
+                    text);
+        }
+    }
 
     /**
      * The commit mode of a mirror's primary and what is in flight, as in {@link CommitState}.
@@ -143,7 +172,8 @@ public record ClusterStatus(
                 line.data(),
                 line.safe(),
                 instances,
-                Commit.of(line.commit()));
+                Commit.of(line.commit()),
+                Protection.of(line.protection()));
     }
 
     private static Instance instance(String node, @Nullable Condition condition) {
@@ -203,6 +233,7 @@ public record ClusterStatus(
         for (Module each : modules) {
             Mode mode = constant(Mode.class, each.mode());
             Commit commit = each.commit();
+            Protection protection = each.protection();
             lines.add(
                     new StatusReport.Line(
                             each.module(),
@@ -211,7 +242,8 @@ public record ClusterStatus(
                             each.known(),
                             each.data(),
                             each.safe(),
-                            commit == null ? null : commit.toState()));
+                            commit == null ? null : commit.toState(),
+                            protection == null ? null : protection.toSummary()));
         }
         var problems = new ArrayList<Matter>();
         for (Finding each : matters) {

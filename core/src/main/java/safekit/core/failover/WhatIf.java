@@ -19,7 +19,7 @@ import safekit.core.base.Substate;
 public final class WhatIf {
     /** Classes of resources that the automaton follows by itself, whatever the rules say. */
     private static final Set<String> FOLLOWED =
-            Set.of("heartbeat", "heartbeatlocaladdr", "state", "rfs");
+            Set.of("heartbeat", "heartbeatlocaladdr", "state", "rfs", "arbiter", "fencing");
 
     private final RuleSet rules;
     private final Module module;

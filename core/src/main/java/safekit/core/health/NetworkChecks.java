@@ -24,7 +24,7 @@ final class NetworkChecks {
         results.addAll(clocks(nodes));
         if (module.mirror()) {
             results.add(heartbeats(module));
-            results.add(witness(module));
+            results.addAll(ProtectionChecks.compare(module, nodes));
         }
         return results;
     }
@@ -144,18 +144,6 @@ final class NetworkChecks {
                 "Heartbeats use a single network",
                 ("If it fails, each node considers the other one dead. Add a second <lan> to"
                                 + " cluster.xml and a <heartbeat> for it to %s.")
-                        .formatted(module.userconfig()));
-    }
-
-    private static CheckResult witness(CheckedModule module) {
-        if (module.witness()) {
-            return Check.WITNESS.ok("A witness is configured");
-        }
-        return Check.WITNESS.warn(
-                "",
-                "No witness is configured",
-                ("If all heartbeats fail, both nodes become primary (split brain). Add a"
-                                + " <splitbrain> checker with the address of a router to %s.")
                         .formatted(module.userconfig()));
     }
 }

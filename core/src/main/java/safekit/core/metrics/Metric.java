@@ -27,6 +27,14 @@ public enum Metric {
     MODULE_MAINTENANCE(GAUGE, "Whether the module is in maintenance mode.", "module"),
 
     FAILOVER_ENABLED(GAUGE, "Whether automatic failover is switched on.", "module"),
+    PROTECTION_INFO(
+            INFO,
+            "What protects a running mirror against split brain.",
+            "module",
+            "kind",
+            "arbiter"),
+    PROTECTION_UP(
+            GAUGE, "Whether the protection against split brain works on this node.", "module"),
     FAILOVERS_TOTAL(COUNTER, "Failovers to this node since the module was started.", "module"),
     LAST_FAILOVER_DURATION_SECONDS(
             GAUGE,

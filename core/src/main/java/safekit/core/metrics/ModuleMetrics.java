@@ -11,6 +11,7 @@ import safekit.core.failover.DefaultRules;
 import safekit.core.failover.Resources;
 import safekit.core.status.CommitState;
 import safekit.core.status.Condition;
+import safekit.core.status.ProtectionState;
 
 /**
  * Derives the metrics of one module on one node. A value that is unknown, or left over from an
@@ -59,6 +60,18 @@ public record ModuleMetrics(
         String failover = value("usersetting.failover");
         if (mode == Mode.MIRROR && (failover.equals("on") || failover.equals("off"))) {
             samples.addFlag(Metric.FAILOVER_ENABLED, failover.equals("on"), module);
+        }
+        ProtectionState protection = condition.protection();
+        if (protection != null) {
+            samples.add(
+                    Metric.PROTECTION_INFO,
+                    1,
+                    module,
+                    protection.kind().word(),
+                    protection.arbiter());
+            if (protection.works() || protection.fails()) {
+                samples.addFlag(Metric.PROTECTION_UP, protection.works(), module);
+            }
         }
         CommitState commit = condition.commit();
         if (commit != null) {

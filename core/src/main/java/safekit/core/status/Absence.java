@@ -51,6 +51,9 @@ final class Absence {
                     capital(sentence(condition.why())) + " It retries every few seconds.",
                     seen.step(node, "log"));
         }
+        if (ProtectionWait.applies(condition)) {
+            return new ProtectionWait(seen, node, condition, level).describe("");
+        }
         if (explainsItself(condition)) {
             return seen.matter(level, "%s is waiting".formatted(node), waitsFor(condition));
         }

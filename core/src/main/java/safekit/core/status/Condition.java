@@ -22,6 +22,7 @@ import safekit.core.generation.Tuple;
  * @param why the last words of a module that ended by itself; for a waiting module, what keeps it
  *     from running the application; or an empty text
  * @param commit null if the module is stopped, replicates nothing, or runs an older version
+ * @param protection null unless the module is a running mirror of a version that reports it
  */
 public record Condition(
         DisplayState state,
@@ -30,7 +31,8 @@ public record Condition(
         String rule,
         End end,
         String why,
-        @Nullable CommitState commit) {
+        @Nullable CommitState commit,
+        @Nullable ProtectionState protection) {
     // Labels instead of new values of End, which nodes of an earlier version could not parse.
     static final String SHUTDOWN = "shutdown";
     static final String START_REFUSED = "start_refused";
@@ -92,16 +94,20 @@ public record Condition(
 
     /** The condition of a module that runs. */
     public static Condition running(DisplayState state, Copy copy, int percent, String rule) {
-        return new Condition(state, copy, percent, rule, End.RUNS, "", null);
+        return new Condition(state, copy, percent, rule, End.RUNS, "", null, null);
     }
 
     /** Adds the cause, such as an occupied virtual IP address, for which a mirror waits. */
     public Condition withObstacle(Obstacle obstacle) {
-        return new Condition(state, copy, percent, rule, end, obstacle.why(), commit);
+        return new Condition(state, copy, percent, rule, end, obstacle.why(), commit, protection);
     }
 
     public Condition withCommit(@Nullable CommitState now) {
-        return new Condition(state, copy, percent, rule, end, why, now);
+        return new Condition(state, copy, percent, rule, end, why, now, protection);
+    }
+
+    public Condition withProtection(ProtectionState now) {
+        return new Condition(state, copy, percent, rule, end, why, commit, now);
     }
 
     boolean hasObstacle() {
@@ -109,28 +115,28 @@ public record Condition(
     }
 
     Condition withPercent(int progress) {
-        return new Condition(state, copy, progress, rule, end, why, commit);
+        return new Condition(state, copy, progress, rule, end, why, commit, protection);
     }
 
     /** The condition of a module without a process. */
     public static Condition stopped(Copy copy, End end, String why) {
-        return new Condition(STOPPED, copy, -1, "", end, why, null);
+        return new Condition(STOPPED, copy, -1, "", end, why, null, null);
     }
 
     /** The condition of a module that was stopped by a shutdown of all modules or of safeadmin. */
     public static Condition shutDown(Copy copy) {
-        return new Condition(STOPPED, copy, -1, SHUTDOWN, End.ORDERED, "", null);
+        return new Condition(STOPPED, copy, -1, SHUTDOWN, End.ORDERED, "", null, null);
     }
 
     /** The condition of a module that safeadmin tries to start and cannot, for this reason. */
     public static Condition startRefused(Copy copy, String why) {
-        return new Condition(STOPPED, copy, -1, START_REFUSED, End.BY_ITSELF, why, null);
+        return new Condition(STOPPED, copy, -1, START_REFUSED, End.BY_ITSELF, why, null, null);
     }
 
     /** The condition as a text for the other nodes; {@link #parse} reads it. */
     public String print() {
         String plain = why.replaceAll("\\p{Cntrl}+", " ");
-        return "state=%s %s;copy=%s;percent=%d;rule=%s;end=%s;%swhy=%s"
+        return "state=%s %s;copy=%s;percent=%d;rule=%s;end=%s;%s%swhy=%s"
                 .formatted(
                         state.state(),
                         state.substate(),
@@ -139,6 +145,7 @@ public record Condition(
                         rule,
                         end,
                         commit == null ? "" : commit.print(),
+                        protection == null ? "" : protection.print(),
                         plain.substring(0, Math.min(LONGEST_WHY, plain.length())));
     }
 
@@ -169,7 +176,8 @@ public record Condition(
                     words.getOrDefault("rule", ""),
                     End.valueOf(words.getOrDefault("end", "RUNS")),
                     words.getOrDefault("why", ""),
-                    CommitState.parse(words));
+                    CommitState.parse(words),
+                    ProtectionState.parse(words));
         } catch (RuntimeException unknown) {
             return null;
         }

@@ -225,7 +225,8 @@ public final class Judgement {
                 line.known(),
                 data,
                 line.safe() && !interrupted,
-                line.commit());
+                line.commit(),
+                line.protection());
     }
 
     private Seen seen(String module, Mode mode) {
@@ -251,11 +252,28 @@ public final class Judgement {
                         conditions.containsKey(node)
                                 || silent.contains(node)
                                 || mute.contains(node));
+        // An arbiter never runs the module, whether it is reachable or not.
+        for (Condition condition : conditions.values()) {
+            ProtectionState protection = condition.protection();
+            if (protection != null) {
+                silent.remove(protection.arbiter());
+                lacking.remove(protection.arbiter());
+            }
+        }
         return new Seen(module, mode, conditions, silent, mute, lacking);
     }
 
+    /** A drained node reports that itself, with the command that starts its modules again. */
+    private boolean isDrained(String node) {
+        return members.stream()
+                .filter(member -> member.node().equals(node))
+                .flatMap(member -> member.problems().stream())
+                .map(ReportedProblem::suspension)
+                .anyMatch(off -> off != null && off.kind().equals(Suspension.DRAIN));
+    }
+
     /** Judges a farm or a light module. It is the same on each node and has no data. */
-    private static Verdict farm(Seen seen) {
+    private Verdict farm(Seen seen) {
         var serving = new ArrayList<String>();
         var found = new ArrayList<Matter>();
         seen.conditions()
@@ -271,7 +289,11 @@ public final class Judgement {
         seen.conditions()
                 .forEach(
                         (node, condition) -> {
-                            if (!serving.contains(node)) {
+                            boolean drained =
+                                    condition.end() == Condition.End.ORDERED
+                                            && isDrained(node)
+                                            && !serving.isEmpty();
+                            if (!serving.contains(node) && !drained) {
                                 found.add(
                                         Absence.of(
                                                 seen,
@@ -283,7 +305,14 @@ public final class Judgement {
         Absence.mute(seen, found);
         var line =
                 new StatusReport.Line(
-                        seen.module(), seen.mode(), serving, seen.isComplete(), "-", true, null);
+                        seen.module(),
+                        seen.mode(),
+                        serving,
+                        seen.isComplete(),
+                        "-",
+                        true,
+                        null,
+                        null);
         return new Verdict(line, found);
     }
 }

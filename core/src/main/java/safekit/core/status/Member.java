@@ -24,6 +24,11 @@ public record Member(
         problems = List.copyOf(problems);
     }
 
+    /** A {@link #silence} in words for people. */
+    public static String explain(String silence) {
+        return silence.equals(NO_HEARTBEAT) ? "no heartbeat is received from it" : silence;
+    }
+
     /** A node that reports no problems. */
     public Member(String node, String silence, List<ConfiguredModule> modules) {
         this(node, silence, modules, List.of());

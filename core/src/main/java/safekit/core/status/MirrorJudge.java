@@ -51,6 +51,10 @@ final class MirrorJudge {
             safe = data.endsWith(SAFE);
         }
         Absence.mute(seen, matters);
+        var protection = new ProtectionJudge(seen.module(), seen.conditions());
+        if (nodes(ProtectionWait::applies).isEmpty()) {
+            matters.addAll(protection.problems());
+        }
         var line =
                 new StatusReport.Line(
                         seen.module(),
@@ -59,7 +63,8 @@ final class MirrorJudge {
                         seen.isComplete(),
                         replicated ? data : "not replicated",
                         safe || !replicated,
-                        serving.size() == 1 ? condition(serving.getFirst()).commit() : null);
+                        serving.size() == 1 ? condition(serving.getFirst()).commit() : null,
+                        protection.summary());
         return new Judgement.Verdict(line, matters);
     }
 
@@ -327,6 +332,12 @@ final class MirrorJudge {
     }
 
     private Matter waiting(Level level) {
+        List<String> refused = nodes(ProtectionWait::applies);
+        if (!refused.isEmpty()) {
+            String first = refused.getFirst();
+            return new ProtectionWait(seen, first, condition(first), level)
+                    .describe(nobody() + ": ");
+        }
         String node = nodes(each -> each.is(ModuleState.WAIT)).getFirst();
         Condition condition = condition(node);
         List<String> absent = new ArrayList<>(seen.silent());
@@ -343,7 +354,7 @@ final class MirrorJudge {
                             "Only if the data of " + other + " is permanently lost",
                             node,
                             seen.command("stop")));
-            steps.add(seen.step(node, "prim"));
+            steps.add(seen.step(node, ProtectionWait.forcingCommand(condition)));
             return new Matter(
                     level,
                     seen.module(),

@@ -43,7 +43,8 @@ final class MissingData {
                         line.known(),
                         data,
                         false,
-                        line.commit()),
+                        line.commit(),
+                        line.protection()),
                 matters);
     }
 

@@ -32,6 +32,7 @@ public record StatusReport(
      * @param safe whether all nodes have the same data now, apart from what is in flight; true when
      *     nothing is replicated
      * @param commit as the primary reports it; null unless there is exactly one primary
+     * @param protection null unless the module is a mirror that is started on a reachable node
      */
     public record Line(
             String module,
@@ -40,7 +41,8 @@ public record StatusReport(
             boolean known,
             String data,
             boolean safe,
-            @Nullable CommitState commit) {
+            @Nullable CommitState commit,
+            @Nullable ProtectionSummary protection) {
         public Line {
             serving = List.copyOf(serving);
         }
@@ -68,10 +70,10 @@ public record StatusReport(
      */
     public List<String> text(BiFunction<Matter.Level, String, String> paint) {
         List<String> text = modules.isEmpty() ? new ArrayList<>() : table(paint);
-        List<String> inFlight = inFlight();
-        if (!inFlight.isEmpty()) {
+        List<String> notes = notes();
+        if (!notes.isEmpty()) {
             text.add("");
-            text.addAll(inFlight);
+            text.addAll(notes);
         }
         for (Matter matter : matters) {
             if (!text.isEmpty()) {
@@ -118,13 +120,19 @@ public record StatusReport(
         return table;
     }
 
-    /** A line for each pair whose secondary may lack changes that were not synced. */
-    private List<String> inFlight() {
+    /**
+     * The lines below the table: changes that are in flight, and protection against split brain.
+     */
+    private List<String> notes() {
         var lines = new ArrayList<String>();
         for (Line line : modules) {
             CommitState commit = line.commit();
             if (line.safe() && commit != null && commit.isSync()) {
                 lines.add(line.module() + ": " + commit.describe());
+            }
+            ProtectionSummary protection = line.protection();
+            if (protection != null) {
+                wrap("", line.module() + ": " + protection.text() + ".", lines);
             }
         }
         return lines;

@@ -38,6 +38,16 @@ final class Sentences {
                     entry(
                             Message.ACTION_FROM_RULE,
                             "The action $1 began because of the failover rule $2."),
+                    entry(
+                            Message.ARBITER_GRANTED,
+                            "The arbiter granted the lock, so this node continues without $1."),
+                    entry(
+                            Message.FENCING_BEGUN,
+                            "$1 sent no heartbeat, so this node began to fence it."),
+                    entry(Message.FENCING_DONE, "The fence agent powered off $1."),
+                    entry(
+                            Message.MAY_NOT_SERVE_ALONE,
+                            "This node may not run the application without $1: $2."),
                     entry(Message.WAKEUP_FROM_RULE, "The module need not wait any more."),
                     entry(Message.LOCAL_STATE, "This node became $1."),
                     entry(Message.REMOTE_STATE, "The other node was $1."),

@@ -6,11 +6,21 @@ import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.health.Fact.Kind;
 import safekit.core.status.Condition;
+import safekit.core.status.ConfiguredProtection;
+import safekit.core.status.ProtectionState;
 
 /** Facts of a mirror with PostgreSQL, for the tests of this package. */
 final class Examples {
     static final String DATA = "/var/lib/postgresql";
-    static final CheckedModule DB = new CheckedModule("db", true, true, 2, true, "userconfig.xml");
+    static final CheckedModule DB =
+            new CheckedModule(
+                    "db",
+                    true,
+                    true,
+                    2,
+                    new ConfiguredProtection(ProtectionState.Kind.WITNESS, "", "router"),
+                    List.of(),
+                    "userconfig.xml");
     static final DisplayState PRIM = new DisplayState(ModuleState.PRIM, Substate.Ready);
     static final DisplayState SECOND = new DisplayState(ModuleState.SECOND, Substate.Ready);
     static final DisplayState STOP = new DisplayState(ModuleState.STOP, Substate.NotReady);

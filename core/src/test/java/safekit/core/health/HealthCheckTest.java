@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import safekit.core.health.Fact.Kind;
+import safekit.core.status.ConfiguredProtection;
 import safekit.core.status.Matter;
+import safekit.core.status.ProtectionState;
 import safekit.core.status.ReportedProblem;
 
 class HealthCheckTest {
@@ -215,7 +217,15 @@ class HealthCheckTest {
 
     @Test
     void network_findings_are_warnings() {
-        var exposed = new CheckedModule("db", true, true, 1, false, "userconfig.xml");
+        var exposed =
+                new CheckedModule(
+                        "db",
+                        true,
+                        true,
+                        1,
+                        new ConfiguredProtection(ProtectionState.Kind.NONE, "", ""),
+                        List.of("node3"),
+                        "userconfig.xml");
         NodeFacts first =
                 primary(
                         new Fact.Link("lan", "eth0", 9000),
@@ -228,7 +238,8 @@ class HealthCheckTest {
                         new Fact.Clock(-30_000, 5),
                         new Fact.Heartbeat("lan", 8888, false));
         assertThat(findings(HealthCheck.compare(exposed, List.of(first, second))))
-                .contains("node1$ ip link set dev eth0 mtu 1500")
+                .contains(
+                        "node1$ ip link set dev eth0 mtu 1500", "$ safekit arbiter add node3 -m db")
                 .filteredOn(line -> !line.contains("$"))
                 .containsExactly(
                         "WARN The MTU on the network lan is 9000 on node1 and 1500 on node2",
@@ -236,7 +247,7 @@ class HealthCheckTest {
                         "WARN node1 cannot reach TCP port 5600 of node2 at 10.0.0.2: Connect timed out",
                         "WARN node2 receives no heartbeat on the network lan (UDP port 8888)",
                         "WARN Heartbeats use a single network",
-                        "WARN No witness is configured");
+                        "WARN No arbiter, fencing or witness is configured");
     }
 
     @Test

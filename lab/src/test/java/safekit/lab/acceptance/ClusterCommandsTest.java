@@ -44,7 +44,7 @@ class ClusterCommandsTest extends OnTwoNodes {
     void a_node_that_is_off_is_missing_until_it_is_back() {
         sameCluster();
         node2.host().powerOff();
-        misses(node1, "node2 is not listed: nothing is heard of it");
+        misses(node1, "node2 is not listed: no heartbeat is received from it");
         node2.boot();
         seesBoth(node1);
         seesBoth(node2);
@@ -90,7 +90,8 @@ class ClusterCommandsTest extends OnTwoNodes {
         assertThat(applied.exit()).isZero();
         assertThat(applied.err()).contains("warning: h10-77-0-2 cannot be resolved now");
         apply(node2, copied(node1));
-        String unheard = "node2 is not listed: it is heard, but it does not hear this node";
+        String unheard =
+                "node2 is not listed: its heartbeats arrive, but it receives none from this node";
         misses(node1, unheard);
         names(node1, node1, node2);
         seesBoth(node1);

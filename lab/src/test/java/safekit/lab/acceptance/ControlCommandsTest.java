@@ -62,7 +62,8 @@ class ControlCommandsTest extends OnTwoNodes {
         for (Node node : pair.nodes()) {
             Await.until("all is well", PROGRESS, () -> node.safekit("status").exit() == 0);
             assertThat(node.safekit("status").out())
-                    .endsWith("notes   mirror  node1      safe on both nodes\n\nAll is well.\n");
+                    .contains("notes   mirror  node1      safe on both nodes\n")
+                    .endsWith("\nnotes: no split-brain protection.\n\nAll is well.\n");
         }
         node2.stop().becomes("STOP NotReady");
         for (Node node : pair.nodes()) {

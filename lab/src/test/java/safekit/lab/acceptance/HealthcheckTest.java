@@ -86,7 +86,7 @@ class HealthcheckTest extends OnTwoNodes {
         assertThat(check.orThrow().out())
                 .contains(
                         "[WARN] The MTU on the network private is 1500 on node1 and 1400 on node2.",
-                        "[WARN] No witness is configured.",
+                        "[WARN] No arbiter, fencing or witness is configured.",
                         "[OK] The secondary is up to date.",
                         "[OK] The TCP ports are reachable, and all heartbeats arrive.",
                         "[OK] The clocks agree.");

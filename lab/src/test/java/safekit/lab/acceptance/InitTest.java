@@ -68,7 +68,7 @@ class InitTest {
                     .containsSubsequence(
                             "is this server",
                             "does not answer",
-                            "does not wait for this code",
+                            "has no invitation with this code",
                             "is the broadcast address",
                             "/ overlaps with",
                             "systemd has no service 'nothing'",

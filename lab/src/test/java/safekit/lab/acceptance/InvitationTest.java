@@ -67,13 +67,13 @@ class InvitationTest {
         String[] join = invited(node2);
         String[] wrong = join.clone();
         wrong[3] = wrong[3].replace(wrong[3].charAt(0), wrong[3].charAt(0) == 'A' ? 'B' : 'A');
-        refused(wrong, "does not wait for this code: run there safekit cluster invite");
+        refused(wrong, "has no invitation with this code: run safekit cluster invite on that node");
         assertThat(node2.sh("ls var/cluster").out()).isEmpty();
         assertThat(node1.safekit(join).orThrow().out()).endsWith("node2 is in the cluster\n");
         Clusters.agree(node1);
         assertThat(node1.safekit("cluster", "confinfo").orThrow().out())
                 .contains("\nnode1 ", "\nnode2 ");
-        refused(join, "does not wait for this code: run there safekit cluster invite");
+        refused(join, "has no invitation with this code: run safekit cluster invite on that node");
 
         String[] brief = invited(node3, "-t", "1");
         Await.until("the code has expired", OnServers.PROGRESS, () -> expired(brief));

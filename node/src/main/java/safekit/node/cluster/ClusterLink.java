@@ -172,7 +172,7 @@ final class ClusterLink implements Conversation.Listener, TableExchange.Sender {
         }
         return stranger == null
                 ? Member.NO_HEARTBEAT
-                : "nothing is heard of it, but of " + stranger.sentence();
+                : "it sends no heartbeat, but messages arrive from " + stranger.sentence();
     }
 
     private @Nullable Hint lately(int node) {
@@ -223,7 +223,16 @@ final class ClusterLink implements Conversation.Listener, TableExchange.Sender {
 
     @Override
     public void heard(int node, List<Neighbour> interfaces) {
-        hints.put(node, new Hint(System.nanoTime(), "it is heard, but it does not hear this node"));
+        if (conversation.membership().alive(node)) {
+            // Its last heartbeat says nothing about why it may become unreachable later.
+            hints.remove(node);
+        } else {
+            hints.put(
+                    node,
+                    new Hint(
+                            System.nanoTime(),
+                            "its heartbeats arrive, but it receives none from this node"));
+        }
     }
 
     @Override

@@ -32,6 +32,9 @@ import safekit.core.mirror.TakeoverForecast;
 import safekit.core.mirror.Task;
 import safekit.core.script.ScriptTable;
 import safekit.core.status.CommitState;
+import safekit.core.status.ConfiguredProtection;
+import safekit.core.status.ProtectionState;
+import safekit.core.status.ProtectionWatch;
 import safekit.core.status.StaleState;
 import safekit.core.wire.ResourcesCodec;
 import safekit.linux.clock.BootClock;
@@ -72,6 +75,8 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
     private @Nullable RefusedTraffic refused;
     private Witnesses witnesses;
     private @Nullable Rfs rfs;
+    private final ProtectionWatch protectionWatch = new ProtectionWatch();
+    private ConfiguredProtection protection;
     private volatile MirrorState state;
 
     MirrorEdge(
@@ -88,6 +93,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
         this.witnesses = witnesses;
         this.loop = loop;
         rfs = setup.config().rfs();
+        protection = ConfiguredProtection.of(setup.config());
         orders = new Orders(parts, loop::post, reboot, this);
         RuleSet all = ModuleRules.of(setup.config());
         rules = new RuleBook(all, this);
@@ -122,6 +128,11 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
         return rfs == null ? null : figures.commitState(rfs.commit());
     }
 
+    ProtectionState protectionState() {
+        return protectionWatch.observe(
+                protection, state.shown(), parts.board()::value, System.nanoTime());
+    }
+
     /** Connects the heartbeats. They need this object, so they are opened after it. */
     void connect(Heartbeats theHeartbeats) {
         heartbeats = theHeartbeats;
@@ -138,6 +149,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
         rules.reconfigure(ModuleRules.of(next));
         witnesses = others;
         rfs = next.rfs();
+        protection = ConfiguredProtection.of(next);
         loop.raise(now -> new Event.WitnessSet(now, others.any()));
         if (!others.any()) {
             loop.post(() -> parts.board().remove(DefaultRules.WITNESS));

@@ -200,7 +200,8 @@ final class MirrorProcess implements ModuleProcess {
                                 ? DiskProblems.RULE
                                 : state.waitsFor())
                 .withObstacle(state.obstacle())
-                .withCommit(edge.commitState());
+                .withCommit(edge.commitState())
+                .withProtection(edge.protectionState());
     }
 
     @Override

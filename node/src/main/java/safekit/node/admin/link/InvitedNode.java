@@ -36,9 +36,10 @@ public final class InvitedNode implements NodeSession {
             connection = LinkConnection.to(target, Invitation.key(code), OtherNodes.TO_CONNECT);
         } catch (Refused refused) {
             if (refused.reason() == Refusal.Reason.WRONG_KEY) {
-                throw new CommandFailed(Code.FORBIDDEN, address + " does not wait for this code")
+                throw new CommandFailed(
+                                Code.FORBIDDEN, address + " has no invitation with this code")
                         .advise(
-                                "run there %s, and type the code that it shows",
+                                "run %s on that node, and enter the code that it shows",
                                 "safekit cluster invite");
             }
             throw new CommandFailed(Code.UNREACHABLE, address)
