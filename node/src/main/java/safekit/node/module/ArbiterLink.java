@@ -55,7 +55,8 @@ final class ArbiterLink {
                         setup.home().name(),
                         setup.settings().node() == 0 ? pair : pair.reversed(),
                         Duration.ofNanos(setup.settings().protection().nanos()),
-                        ArbiterRoute.all(setup.home().home(), setup.cluster(), setup.nodeName(), node));
+                        ArbiterRoute.all(
+                                setup.home().home(), setup.cluster(), setup.nodeName(), node));
         return new ArbiterClient(
                 target,
                 this::answered,

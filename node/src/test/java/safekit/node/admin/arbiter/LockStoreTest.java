@@ -34,7 +34,9 @@ class LockStoreTest {
 
     /** Returns the epoch. */
     private long releasedByBoth(String module) throws IOException, CommandFailed {
-        long epoch = store.handle(module, PAIR, new LockRequest(LockRequest.Type.RELEASE, 0, 1, 0)).epoch();
+        long epoch =
+                store.handle(module, PAIR, new LockRequest(LockRequest.Type.RELEASE, 0, 1, 0))
+                        .epoch();
         store.handle(module, PAIR, new LockRequest(LockRequest.Type.RELEASE, 0, 1, epoch));
         store.handle(module, PAIR, new LockRequest(LockRequest.Type.RELEASE, 1, 1, epoch));
         return epoch;
@@ -96,7 +98,9 @@ class LockStoreTest {
         ask("db", 0);
 
         assertNewRecord(
-                store.handle("db", "node2 node1", new LockRequest(LockRequest.Type.ASK, 0, 2, epoch)), epoch);
+                store.handle(
+                        "db", "node2 node1", new LockRequest(LockRequest.Type.ASK, 0, 2, epoch)),
+                epoch);
     }
 
     @Test
