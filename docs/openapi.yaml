@@ -3365,6 +3365,9 @@ paths:
                 peer:
                   type: string
                   description: The other node of a mirror, in a cluster of more than two
+                arbiter:
+                  type: string
+                  description: A third node that protects the mirror from split brain; by default none
                 ip:
                   type: string
                   description: The virtual IP address, which must be unused
@@ -3472,6 +3475,11 @@ paths:
       - name: peer
         in: query
         description: The other node of a mirror, in a cluster of more than two
+        schema:
+          type: string
+      - name: arbiter
+        in: query
+        description: A third node that protects the mirror from split brain; by default none
         schema:
           type: string
       - name: ip
@@ -4144,6 +4152,136 @@ paths:
               additionalProperties: false
             example:
               date: 2026-12-01_18-30-00
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/arbiter:
+    put:
+      operationId: putModuleArbiter
+      tags:
+      - modules
+      summary: Let a third node protect a mirror from split brain
+      description: It writes the arbiter into userconfig.xml, replacing any other, and applies that on both nodes without interrupting the application. All three nodes must be reachable.
+      x-role: Admin
+      x-operation: arbiter add
+      x-command: safekit arbiter add NODE -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                node:
+                  type: string
+                  description: A node of the cluster that does not run the module
+                  examples:
+                  - example
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              required:
+              - node
+              additionalProperties: false
+            example:
+              node: example
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+    delete:
+      operationId: deleteModuleArbiter
+      tags:
+      - modules
+      summary: Remove the arbiter of a mirror
+      description: Both nodes of the mirror must be reachable, but the arbiter need not be. The application is not interrupted.
+      x-role: Admin
+      x-operation: arbiter remove
+      x-command: safekit arbiter remove -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: expect
+        in: query
+        description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
       responses:
         '200':
           description: 'With wait: the job has ended'

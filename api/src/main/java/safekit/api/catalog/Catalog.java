@@ -25,6 +25,7 @@ public final class Catalog {
         add(CleanupOperations.SUBJECT);
         add(InitOperations.SUBJECT);
         add(ModuleOperations.SUBJECT);
+        add(ArbiterOperations.SUBJECT);
         add(ModuleFileOperations.SUBJECT);
         add(DeliveryOperations.SUBJECT);
         add(ClusterOperations.SUBJECT);

@@ -43,6 +43,12 @@ public final class InitOperations {
                     .asOption("--peer", "node")
                     .suggesting(Suggestions.NODES)
                     .described("the other node of a mirror, in a cluster of more than two");
+    public static final Parameter<String> ARBITER =
+            Parameter.text("arbiter")
+                    .asOption("--arbiter", "node")
+                    .suggesting(Suggestions.NODES)
+                    .described(
+                            "a third node that protects the mirror from split brain; by default none");
     public static final Parameter<String> IP =
             Parameter.text("ip")
                     .asOption("--ip", "address")
@@ -95,7 +101,7 @@ public final class InitOperations {
     public static final Parameter<Boolean> MAY_BE_MISSING = Parameter.flag("makes");
 
     private static final Parameter<?>[] ANSWERS = {
-        MODULE, FILE, TEMPLATE, NODE, CODE, PEER, IP, DIRECTORIES, SERVICES, COMMIT, SOURCE
+        MODULE, FILE, TEMPLATE, NODE, CODE, PEER, ARBITER, IP, DIRECTORIES, SERVICES, COMMIT, SOURCE
     };
 
     /** With {@link Common#DRY_RUN} it is one step of the command line's dialog. */

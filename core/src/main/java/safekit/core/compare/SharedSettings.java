@@ -25,6 +25,9 @@ public final class SharedSettings {
      */
     public static final String KEY = "key";
 
+    /** Reported only for a module that has an arbiter. */
+    public static final String ARBITER = "arbiters";
+
     static final String NO_KEY = "no key of its own";
 
     /**
@@ -56,7 +59,7 @@ public final class SharedSettings {
             Arbiter arbiter = heart.arbiter();
             if (arbiter != null) {
                 String timeout = DurationUnit.MILLISECOND.format(arbiter.timeout());
-                settings.put("arbiters", arbiter.node() + " with timeout " + timeout);
+                settings.put(ARBITER, arbiter.node() + " with timeout " + timeout);
             }
         }
         if (config.replication().commit() == Rfs.Commit.SYNC) {

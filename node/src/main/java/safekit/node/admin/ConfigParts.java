@@ -1,10 +1,12 @@
 package safekit.node.admin;
 
 import java.io.IOException;
+import safekit.api.catalog.ArbiterOperations;
 import safekit.node.admin.configure.Configurator;
 import safekit.node.admin.configure.InstallLock;
 import safekit.node.admin.configure.Installer;
 import safekit.node.admin.configure.Services;
+import safekit.node.admin.delivery.ArbiterChange;
 import safekit.node.admin.delivery.DeliveryReceiver;
 import safekit.node.admin.delivery.MissedConfigurations;
 import safekit.node.admin.delivery.ModuleDelivery;
@@ -44,6 +46,11 @@ final class ConfigParts {
         new ConfigHandlers(home, configurator, installer, receiver).register(handlers);
         new FileHandlers(home, installer, receiver).register(handlers);
         new DeliveryHandlers(cluster, delivery, receiver).register(handlers);
+        var arbiter = new ArbiterChange(services, delivery, here);
+        handlers.addAction(
+                ArbiterOperations.ADD, call -> arbiter.add(call.get(ArbiterOperations.NODE), call));
+        handlers.addAction(ArbiterOperations.REMOVE, arbiter::remove);
+        handlers.addAction(ArbiterOperations.PROBE, _ -> {});
     }
 
     /** Completes or rolls back what a crash of safeadmin has interrupted. */

@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes small files so that after a crash each has its old or its new content, never a mixture.
@@ -36,6 +37,11 @@ public final class DurableFile {
         write(file, bytes, PRIVATE);
     }
 
+    /** Replaces an existing file, and keeps its owner and mode. On return it is on the disk. */
+    public static void rewrite(Path file, byte[] bytes) throws IOException {
+        write(file, bytes, null);
+    }
+
     /** Makes sure that new, changed and deleted names in this directory survive a crash. */
     public static void syncDirectory(Path directory) throws IOException {
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
@@ -43,7 +49,10 @@ public final class DurableFile {
         }
     }
 
-    private static void write(Path file, byte[] bytes, Set<PosixFilePermission> mode)
+    /**
+     * @param mode null to keep the owner and mode of the existing file
+     */
+    private static void write(Path file, byte[] bytes, @Nullable Set<PosixFilePermission> mode)
             throws IOException {
         Path directory = FileTree.parent(file);
         Files.createDirectories(directory);
@@ -57,7 +66,11 @@ public final class DurableFile {
             while (left.hasRemaining()) {
                 channel.write(left);
             }
-            Files.setPosixFilePermissions(draft, mode);
+            if (mode == null) {
+                FileTree.copyAccess(file, draft);
+            } else {
+                Files.setPosixFilePermissions(draft, mode);
+            }
             channel.force(true);
         }
         Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);

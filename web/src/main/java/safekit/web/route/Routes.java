@@ -63,6 +63,8 @@ public final class Routes {
             GET    /modules/{module}/config/diff          | confdiff
             POST   /modules/{module}/key                  | module genkey
             DELETE /modules/{module}/key                  | module delkey
+            PUT    /modules/{module}/arbiter              | arbiter add
+            DELETE /modules/{module}/arbiter              | arbiter remove
             POST   /modules/{module}/actions/start-all    | module start
             POST   /modules/{module}/actions/stop-all     | module stop
             GET    /modules/{module}/resources            | state | verbose=on

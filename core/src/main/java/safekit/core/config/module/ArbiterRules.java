@@ -113,15 +113,6 @@ public final class ArbiterRules {
                             ? "add a third node to the cluster first"
                             : "configure the module only on two nodes, and name a third one");
         }
-        for (String node : pair) {
-            if (cluster.lans().stream()
-                    .noneMatch(lan -> lan.node(node) != null && lan.node(arbiter) != null)) {
-                return new Unsuitable(
-                        "%s and the arbiter %s have no lan in common".formatted(node, arbiter),
-                        "both nodes of the mirror must reach the arbiter",
-                        "add both to one lan in cluster.xml, or choose another arbiter");
-            }
-        }
         return null;
     }
 }

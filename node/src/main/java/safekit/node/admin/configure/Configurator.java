@@ -63,6 +63,18 @@ public final class Configurator {
         }
     }
 
+    /**
+     * Fails if the other nodes cannot use the arbiter of this configuration.
+     *
+     * @param nodes the nodes of the mirror, if the command names them
+     */
+    public void requireProtection(
+            String name, ModuleConfig next, List<String> nodes, Reporter reporter)
+            throws IOException, CommandFailed {
+        new ProtectionCheck(services.home(), services.cluster().required())
+                .check(name, modules.readable(name), next, nodes, reporter);
+    }
+
     /** Makes the edited configuration the active one. After a failure the previous one stays. */
     public void configure(ConfigRequest request, Reporter reporter)
             throws IOException, CommandFailed {
@@ -75,6 +87,14 @@ public final class Configurator {
         String name = request.module();
         ModuleHome module = modules.required(name);
         Cluster cluster = services.cluster().required();
+        ModuleConfig next = Configuration.readable(module, request.environment());
+        // A delivery has checked this already, and its rollback must not be refused.
+        if (next != null && !request.isDelivery()) {
+            String peer = request.peer();
+            boolean isNamed = peer != null && cluster.config().nodes().contains(peer);
+            requireProtection(
+                    name, next, isNamed ? List.of(cluster.ownNode(), peer) : List.of(), reporter);
+        }
         // A starting process reads the configuration, and could keep one that is then refused.
         supervisor.questions().awaitProcess(name);
         if (supervisor.runs(name)) {

@@ -188,6 +188,7 @@ public final class DeliveryReceiver {
         }
         versions.fill(module, step.environment());
         ModuleConfig next = configurator.check(module, step.environment(), step.reporter());
+        configurator.requireProtection(module, next, proposal.nodes(), step.reporter());
         configurator.requireApplicable(module, next, step.reporter());
     }
 

@@ -20,15 +20,19 @@ import safekit.api.Common;
 import safekit.api.Problem;
 import safekit.api.catalog.DeliveryOperations;
 import safekit.api.config.ExportedModule;
+import safekit.core.config.module.network.Arbiter;
 import safekit.core.delivery.Distribution;
 import safekit.core.delivery.Distribution.Step;
 import safekit.core.delivery.Held;
+import safekit.node.admin.configure.ProtectionCheck;
+import safekit.node.admin.install.Configuration;
 import safekit.node.admin.install.Delivery;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.link.NodeSession;
 import safekit.node.admin.operation.Call;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.home.Home;
+import safekit.node.home.ModuleHome;
 import safekit.node.local.Answer;
 
 /**
@@ -62,6 +66,18 @@ public final class ModuleDelivery {
     public ExportedModule deliver(List<String> nodes, String module, Call call)
             throws IOException, CommandFailed {
         return run(nodes, module, call, node -> nodes.size() > 1 && isOffline.test(node));
+    }
+
+    /** All nodes of the cluster except the module's arbiter, which is what {@code "*"} means. */
+    public List<String> allNodes(String module, Call call) throws IOException, CommandFailed {
+        ModuleHome files = new Modules(home).required(module);
+        var nodes = new ArrayList<>(cluster.required().config().nodes());
+        Arbiter arbiter =
+                ProtectionCheck.arbiter(Configuration.readable(files, call.environment()));
+        if (arbiter != null && nodes.size() > 2) {
+            nodes.remove(arbiter.node());
+        }
+        return nodes;
     }
 
     /** Like {@link #deliver}, but fails unless every node answers. */

@@ -14,6 +14,9 @@ import safekit.api.init.InitOutcome;
 import safekit.api.init.Question;
 import safekit.core.config.cluster.Lan;
 import safekit.core.config.module.FilledTemplate;
+import safekit.core.config.module.network.Arbiter;
+import safekit.core.config.module.network.ArbiterText;
+import safekit.node.admin.delivery.ArbiterChange;
 import safekit.node.admin.delivery.ModuleDelivery;
 import safekit.node.admin.install.Installation;
 import safekit.node.admin.install.Modules;
@@ -68,6 +71,7 @@ public record FirstModule(
         InitAnswers answers = answers(call);
         requireComplete(answers, call);
         if (answers.needsCluster()) {
+            new ArbiterQuestion(answers).check();
             topology.join(answers.address("node").toString(), answers.text("code"), "", call);
         }
         Cluster cluster = clusters.required();
@@ -112,7 +116,14 @@ public record FirstModule(
         var install = ModuleOperations.INSTALL.arguments().with(Common.MODULE, module);
         String _ = own.call(call.request(install.with(ModuleOperations.ARCHIVE, template(call))));
         try {
-            DurableFile.write(home.module(module).userconfig(), filled(answers, cluster, nodes));
+            String xml = filled(answers, cluster, nodes);
+            String arbiter = new ArbiterQuestion(answers).node();
+            if (arbiter != null) {
+                xml = ArbiterText.with(xml, arbiter, Arbiter.DEFAULT_TIMEOUT);
+                var sessions = new NodeSession.Opener(home, cluster, here, call.caller().user());
+                ArbiterChange.forget(sessions, arbiter, module, call);
+            }
+            DurableFile.write(home.module(module).userconfig(), xml);
             createDirectories(nodes, cluster, answers.directories(), call);
             var _ = delivery.deliverToAll(nodes, module, call);
         } catch (IOException | CommandFailed failed) {

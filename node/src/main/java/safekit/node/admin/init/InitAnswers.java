@@ -49,8 +49,10 @@ public record InitAnswers(
     /** The questions that determine on which nodes the later answers are checked. */
     private static final Set<String> SELECT_NODES = Set.of("node", "code", "peer");
 
-    /** The only optional question. Without an answer, the template's mode stays. */
+    /** An optional question. Without an answer, the template's mode stays. */
     static final String COMMIT = "commit";
+
+    private static final List<String> OPTIONAL = List.of(ArbiterQuestion.KEY, COMMIT);
 
     /** An answer does not fit. It need not be the one that was being checked. */
     static final class Wrong extends Exception {
@@ -97,6 +99,7 @@ public record InitAnswers(
                 && clusters.current() != null
                 && clusters.required().config().nodes().size() > 2) {
             questions.add(new Question("peer", "The other node of the mirror", ""));
+            questions.add(new ArbiterQuestion(this).question());
         }
         if (FilledTemplate.has(xml, "VIRTUAL_IP")) {
             questions.add(new Question("ip", "Virtual IP address (must be unused)", ""));
@@ -119,7 +122,7 @@ public record InitAnswers(
     /** The required questions that have no answer yet. */
     List<Question> unanswered() throws CommandFailed {
         return unansweredWithOptional().stream()
-                .filter(each -> !each.key().equals(COMMIT))
+                .filter(each -> !OPTIONAL.contains(each.key()))
                 .toList();
     }
 
@@ -130,10 +133,8 @@ public record InitAnswers(
     /** The keys of the answers that have to be checked. */
     List<String> keys() throws CommandFailed {
         var keys = new ArrayList<>(questions().stream().map(Question::key).toList());
-        keys.remove(COMMIT);
-        if (given.containsKey(COMMIT)) {
-            keys.add(COMMIT);
-        }
+        keys.removeAll(OPTIONAL);
+        OPTIONAL.stream().filter(given::containsKey).forEach(keys::add);
         if (mirror() && given.containsKey("source")) {
             keys.add("source");
         }
@@ -245,6 +246,7 @@ public record InitAnswers(
                 case "node" -> checkServer();
                 case "code" -> invited().close();
                 case "peer" -> checkPeer();
+                case ArbiterQuestion.KEY -> new ArbiterQuestion(this).check();
                 case "module" -> checkOnAllNodes(InitOperations.MODULE, text(key));
                 case "ip" -> checkOnAllNodes(InitOperations.IP, address(key).toString());
                 case "services" -> checkOnAllNodes(InitOperations.SERVICES, services());

@@ -1,6 +1,7 @@
 package safekit.node.admin.link;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import safekit.api.Arguments;
@@ -10,6 +11,10 @@ import safekit.api.Common;
 import safekit.api.Operation;
 import safekit.api.Problem.Code;
 import safekit.api.Role;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.network.Arbiter;
+import safekit.core.config.module.network.Heart;
+import safekit.node.admin.install.Modules;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Forwarder;
 import safekit.node.cluster.Cluster;
@@ -35,7 +40,7 @@ public record NodeForwarder(Home home, ClusterCommands clusters, Answer.Handler 
     @Override
     public int forward(Call call, Answer answer) throws IOException, CommandFailed {
         Cluster cluster = clusters.required();
-        List<String> nodes = NodeNames.parse(call.get(Common.NODES), cluster.config());
+        List<String> nodes = nodes(call, cluster);
         String name = call.operation().name();
         boolean stream = call.operation().kind() == Operation.Kind.STREAM;
         if (stream && nodes.size() > 1) {
@@ -64,5 +69,22 @@ public record NodeForwarder(Home home, ClusterCommands clusters, Answer.Handler 
                         ? SeveralNodes.Format.BANNERS
                         : stream ? SeveralNodes.Format.UNCHANGED : SeveralNodes.Format.JSON;
         return several.run(nodes, call.request(forwarded), format, answer);
+    }
+
+    /** For a command about one module, {@code "*"} omits its arbiter, which does not have it. */
+    private List<String> nodes(Call call, Cluster cluster) throws IOException, CommandFailed {
+        String named = call.get(Common.NODES);
+        var nodes = new ArrayList<>(NodeNames.parse(named, cluster.config()));
+        String module = call.arguments().text(Common.MODULE);
+        var modules = new Modules(home);
+        if (named.strip().equals("*") && modules.configured().contains(module)) {
+            ModuleConfig config = modules.readable(module);
+            Heart heart = config == null ? null : config.heart();
+            Arbiter arbiter = heart == null ? null : heart.arbiter();
+            if (arbiter != null) {
+                nodes.remove(arbiter.node());
+            }
+        }
+        return nodes;
     }
 }

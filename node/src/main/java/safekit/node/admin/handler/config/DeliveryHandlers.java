@@ -60,7 +60,11 @@ public record DeliveryHandlers(
                             "name them with -H, as in %s",
                             "safekit -H \"*\" -E " + Modules.valid(module));
         }
-        List<String> nodes = NodeNames.parse(call.get(Common.NODES), cluster.required().config());
+        String named = call.get(Common.NODES);
+        List<String> nodes =
+                named.strip().equals("*")
+                        ? coordinator.allNodes(module, call)
+                        : NodeNames.parse(named, cluster.required().config());
         return coordinator.deliver(nodes, module, call);
     }
 

@@ -1,0 +1,53 @@
+package safekit.api.catalog;
+
+import static safekit.api.Common.MODULE;
+
+import safekit.api.Done;
+import safekit.api.Operation;
+import safekit.api.Operation.Group;
+import safekit.api.Operation.Subject;
+import safekit.api.Operation.Trait;
+import safekit.api.Parameter;
+import safekit.api.Parameter.Suggestions;
+import safekit.api.Role;
+
+/** The operations that give a mirror an arbiter, or remove it. */
+public final class ArbiterOperations {
+    static final Subject SUBJECT = new Subject(Group.MODULES);
+
+    public static final Parameter<String> NODE =
+            Parameter.text("node")
+                    .asWord("NODE")
+                    .required()
+                    .suggesting(Suggestions.NODES)
+                    .described("a node of the cluster that does not run the module");
+
+    public static final Operation<Done> ADD =
+            SUBJECT.action("arbiter add", Role.ADMIN)
+                    .summary("let a third node protect a mirror from split brain")
+                    .description(
+                            "It writes the arbiter into userconfig.xml, replacing any other, and applies that on both nodes without interrupting the application. All three nodes must be reachable.")
+                    .with(NODE, MODULE)
+                    .is(Trait.USES_ENVIRONMENT)
+                    .example("safekit arbiter add node3 -m db", "make node3 the arbiter of db")
+                    .add();
+
+    public static final Operation<Done> REMOVE =
+            SUBJECT.action("arbiter remove", Role.ADMIN)
+                    .summary("remove the arbiter of a mirror")
+                    .description(
+                            "Both nodes of the mirror must be reachable, but the arbiter need not be. The application is not interrupted.")
+                    .with(MODULE)
+                    .is(Trait.USES_ENVIRONMENT)
+                    .example("safekit arbiter remove -m db", "run db without an arbiter")
+                    .add();
+
+    /** Releases without arbiters and fencing do not know this request, and so refuse it. */
+    public static final Operation<Done> PROBE =
+            SUBJECT.action("arbiter probe", Role.ADMIN)
+                    .summary("succeed if this release supports arbiters and fencing")
+                    .is(Trait.PEER, Trait.UNAUDITED)
+                    .add();
+
+    private ArbiterOperations() {}
+}

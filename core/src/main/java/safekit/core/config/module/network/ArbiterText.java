@@ -1,0 +1,77 @@
+package safekit.core.config.module.network;
+
+import java.time.Duration;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import safekit.core.config.DurationUnit;
+
+/**
+ * Adds and removes {@code <arbiter>} in the text of a mirror's valid userconfig.xml. Comments and
+ * layout stay as they are.
+ */
+public final class ArbiterText {
+    private static final Pattern NOT_MARKUP =
+            Pattern.compile("<!--.*?-->|<!\\[CDATA\\[.*?]]>|<\\?.*?\\?>", Pattern.DOTALL);
+    private static final Pattern HEART_END = Pattern.compile("</heart\\s*>");
+    private static final Pattern HEARTBEAT = Pattern.compile("<heartbeat[\\s/>]");
+    private static final Pattern ARBITER =
+            Pattern.compile("<arbiter\\s[^>]*?(?:/>|>[^<]*</arbiter\\s*>)");
+
+    private ArbiterText() {}
+
+    /** The text with this arbiter, which replaces an existing one. */
+    public static String with(String xml, String node, Duration timeout) {
+        String element =
+                "<arbiter node=\"%s\" timeout=\"%s\"/>"
+                        .formatted(node, DurationUnit.MILLISECOND.format(timeout));
+        MatchResult existing = find(ARBITER, xml);
+        if (existing != null) {
+            return xml.substring(0, existing.start()) + element + xml.substring(existing.end());
+        }
+        MatchResult end = find(HEART_END, xml);
+        MatchResult heartbeat = find(HEARTBEAT, xml);
+        if (end == null || heartbeat == null) {
+            throw new IllegalArgumentException("the configuration has no <heart> with a heartbeat");
+        }
+        String endIndent = indent(xml, end.start());
+        if (endIndent == null) {
+            return xml.substring(0, end.start()) + element + xml.substring(end.start());
+        }
+        String indent = indent(xml, heartbeat.start());
+        int line = end.start() - endIndent.length();
+        return xml.substring(0, line)
+                + (indent == null ? endIndent + "  " : indent)
+                + element
+                + (xml.contains("\r\n") ? "\r\n" : "\n")
+                + xml.substring(line);
+    }
+
+    /** The text without its arbiter. A line that holds nothing else is removed with it. */
+    public static String without(String xml) {
+        MatchResult element = find(ARBITER, xml);
+        if (element == null) {
+            return xml;
+        }
+        String indent = indent(xml, element.start());
+        int lineEnd = xml.indexOf('\n', element.end());
+        if (indent != null && lineEnd >= 0 && xml.substring(element.end(), lineEnd).isBlank()) {
+            return xml.substring(0, element.start() - indent.length()) + xml.substring(lineEnd + 1);
+        }
+        return xml.substring(0, element.start()) + xml.substring(element.end());
+    }
+
+    /** The first match outside comments and CDATA sections. */
+    private static @Nullable MatchResult find(Pattern pattern, String xml) {
+        String markup = NOT_MARKUP.matcher(xml).replaceAll(m -> " ".repeat(m.end() - m.start()));
+        Matcher matcher = pattern.matcher(markup);
+        return matcher.find() ? matcher.toMatchResult() : null;
+    }
+
+    /** The white space before this offset; null if something else precedes it on its line. */
+    private static @Nullable String indent(String xml, int offset) {
+        String before = xml.substring(xml.lastIndexOf('\n', offset) + 1, offset);
+        return before.isBlank() ? before : null;
+    }
+}

@@ -1,0 +1,121 @@
+package safekit.core.config.module;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import safekit.core.compare.SharedSettings;
+import safekit.core.config.Finding;
+import safekit.core.config.cluster.ClusterReader;
+import safekit.core.config.module.network.ArbiterText;
+
+class ArbiterConfigTest {
+    private static final String CLUSTER =
+            """
+            <cluster><lans><lan name="default"><node name="node1" addr="10.0.0.1"/>
+            <node name="node2" addr="10.0.0.2"/><node name="node3" addr="10.0.0.3"/></lan>
+            <lan name="private"><node name="node1" addr="10.1.0.1"/><node name="node2" addr="10.1.0.2"/></lan>
+            </lans></cluster>
+            """;
+    private static final String NODE3 = "<arbiter node=\"node3\" timeout=\"2000ms\"/>";
+
+    private static String mirror(String arbiter, String more) {
+        return "<safe><service mode=\"mirror\"><heart><heartbeat name=\"private\"/>%s</heart>%s<user/></service></safe>"
+                .formatted(arbiter, more);
+    }
+
+    private static ModuleContext context(String cluster) {
+        var config = ClusterReader.read("cluster.xml", cluster).usable();
+        return new ModuleContext(
+                config, "node1", 1, "app", List.of(), "/opt/safekit", "/var/safekit");
+    }
+
+    private static String errors(String arbiter, String more) {
+        var parsed =
+                ModuleValidation.read(
+                        "userconfig.xml", mirror(arbiter, more), Map.of(), context(CLUSTER));
+        return String.join(
+                "\n",
+                parsed.findings().stream().filter(Finding::isError).map(Finding::what).toList());
+    }
+
+    private static ModuleConfig config(String arbiter) {
+        return ModuleReader.readActive("userconfig.xml", mirror(arbiter, "")).usable();
+    }
+
+    @Test
+    void the_arbiter_is_a_third_node_of_the_cluster() {
+        assertThat(errors(NODE3, "")).isEmpty();
+        assertThat(errors("<arbiter node=\"node9\"/>", "")).contains("not a node of the cluster");
+        assertThat(errors("<arbiter node=\"node1\"/>", "")).contains("node1 cannot be both");
+        assertThat(errors("<arbiter node=\"node2\"/>", "")).contains("node2 cannot be both");
+    }
+
+    @Test
+    void the_timeout_is_between_500ms_and_a_third_of_the_heartbeat_timeout() {
+        String arbiter = "<arbiter node=\"node3\" timeout=\"%dms\"/>";
+        assertThat(errors(arbiter.formatted(499), "")).contains("too short");
+        assertThat(errors(arbiter.formatted(500), "")).isEmpty();
+        assertThat(errors(arbiter.formatted(10_000), "")).isEmpty();
+        assertThat(errors(arbiter.formatted(10_001), "")).contains("more than a third");
+    }
+
+    @Test
+    void settings_that_promote_outdated_data_are_refused() {
+        String rfs = "<rfs %s><replicated dir=\"/data\"/></rfs>";
+        String rule = "<failover>force: if (heartbeat.* == down) then rfs.uptodate=up;</failover>";
+        assertThat(errors(NODE3, rfs.formatted("syncdelta=\"10\""))).contains("syncdelta cannot");
+        assertThat(errors(NODE3, rfs.formatted("") + rule)).contains("rule force, which sets");
+        assertThat(errors(NODE3, rfs.formatted("syncat=\"01 0 * * *\""))).isEmpty();
+    }
+
+    @Test
+    void the_arbiter_is_printed_compared_and_changed_live() {
+        ModuleConfig with = config(NODE3);
+        ModuleConfig without = config("");
+        assertThat(ModuleXml.print(with)).contains(NODE3);
+        assertThat(ModuleXml.print(without)).doesNotContain("arbiter");
+        assertThat(SharedSettings.of(with, null)).containsKey(SharedSettings.ARBITER);
+        assertThat(SharedSettings.of(without, null)).doesNotContainKey(SharedSettings.ARBITER);
+        assertThat(StaticChanges.between(without, with)).isEmpty();
+    }
+
+    @Test
+    void a_module_cannot_run_in_a_cluster_that_renames_its_arbiter() {
+        ModuleContext renamed = context(CLUSTER.replace("node3", "third"));
+        var effect =
+                ClusterEffect.of(
+                        config(NODE3), context(CLUSTER), renamed, List.of("node1", "node2"));
+        assertThat(effect.kind()).isEqualTo(ClusterEffect.Kind.STOPS);
+        assertThat(effect.why()).contains("the arbiter 'node3'");
+    }
+
+    @Test
+    void editing_keeps_comments_layout_and_line_ends() {
+        String lines =
+                """
+                <!-- <arbiter node="old"/> </heart> -->
+                <heart>
+                \t<heartbeat name="default"/> <!-- lan -->
+                ARBITER</heart >
+                """;
+        for (String lineEnd : List.of("\n", "\r\n")) {
+            String before = lines.replace("ARBITER", "").replace("\n", lineEnd);
+            String after = lines.replace("ARBITER", "\t" + NODE3 + "\n").replace("\n", lineEnd);
+            String other = ArbiterText.with(before, "node4", Duration.ofSeconds(1));
+            assertThat(ArbiterText.with(other, "node3", Duration.ofSeconds(2))).isEqualTo(after);
+            assertThat(ArbiterText.without(after)).isEqualTo(before);
+            assertThat(ArbiterText.without(before)).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void a_file_on_one_line_stays_on_one_line() {
+        assertThat(ArbiterText.with(mirror("", ""), "node3", Duration.ofSeconds(2)))
+                .isEqualTo(mirror(NODE3, ""));
+        assertThat(ArbiterText.without(mirror("<arbiter node='n'></arbiter>", "")))
+                .isEqualTo(mirror("", ""));
+    }
+}

@@ -1,0 +1,264 @@
+package safekit.node.admin.delivery;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
+import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.Problem.Code;
+import safekit.api.catalog.LockOperations;
+import safekit.core.compare.Difference;
+import safekit.core.compare.SharedSettings;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.checker.Checker;
+import safekit.core.config.module.network.Arbiter;
+import safekit.core.config.module.network.ArbiterText;
+import safekit.core.config.module.network.Heart;
+import safekit.core.config.xml.XmlBytes;
+import safekit.node.admin.configure.ProtectionCheck;
+import safekit.node.admin.configure.Services;
+import safekit.node.admin.install.Delivery;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.link.NodeSession;
+import safekit.node.admin.operation.Call;
+import safekit.node.disk.DurableFile;
+import safekit.node.home.ModuleHome;
+import safekit.node.local.Answer;
+import safekit.node.setup.KeptPair;
+import safekit.node.store.ResourceStore;
+
+/**
+ * Carries out {@code arbiter add} and {@code arbiter remove}: edits userconfig.xml, and applies it
+ * on both nodes of the mirror or on neither. Thread-safe.
+ */
+public final class ArbiterChange {
+    private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    /** The values of {@code arbiter.lock} with which the arbiter can decide. */
+    private static final Set<String> WORKING = Set.of("free", "local", "remote");
+
+    private final Services services;
+    private final ModuleDelivery delivery;
+    private final Answer.Handler here;
+
+    /** A mirror that is configured on this node. */
+    private record Mirror(ModuleHome home, ModuleConfig config, Heart heart, List<String> pair) {
+        String name() {
+            return home.name();
+        }
+    }
+
+    /**
+     * @param here runs a request on this node
+     */
+    public ArbiterChange(Services services, ModuleDelivery delivery, Answer.Handler here) {
+        this.services = services;
+        this.delivery = delivery;
+        this.here = here;
+    }
+
+    public synchronized void add(String node, Call call) throws IOException, CommandFailed {
+        Mirror mirror = mirror(call.module());
+        var check = new ProtectionCheck(services.home(), services.cluster().required());
+        check.requireSuitable(node, mirror.pair());
+        Arbiter before = mirror.heart().arbiter();
+        boolean isNew = before == null || !before.node().equals(node);
+        check.requireSupport(List.of(node));
+        if (!isNew && !arbitersDiffer(mirror)) {
+            call.step("%s is already the arbiter of %s".formatted(node, mirror.name()));
+            awaitProtection(mirror, node, 0, call);
+            return;
+        }
+        requireNoOtherChange(mirror);
+        requirePeer(mirror, call);
+        check.requireSupport(mirror.pair());
+        if (isNew) {
+            forget(sessions(call), node, mirror.name(), call);
+        }
+        Duration timeout =
+                before != null
+                        ? before.timeout()
+                        : Collections.min(
+                                List.of(
+                                        Arbiter.DEFAULT_TIMEOUT,
+                                        Arbiter.maxTimeout(mirror.heart())));
+        long startMicros = TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis());
+        apply(mirror, xml -> ArbiterText.with(xml, node, timeout), call);
+        awaitProtection(mirror, node, isNew ? startMicros : 0, call);
+    }
+
+    public synchronized void remove(Call call) throws IOException, CommandFailed {
+        Mirror mirror = mirror(call.module());
+        if (mirror.heart().arbiter() == null && !arbitersDiffer(mirror)) {
+            call.step(mirror.name() + " has no arbiter");
+            return;
+        }
+        requireNoOtherChange(mirror);
+        requirePeer(mirror, call);
+        apply(mirror, ArbiterText::without, call);
+        boolean hasWitness =
+                mirror.config().checkers().stream().anyMatch(Checker.Splitbrain.class::isInstance);
+        String protection =
+                hasWitness
+                        ? "Only its witness protects it now, which makes split brain unlikely but not impossible"
+                        : "Nothing protects it from split brain now: if all heartbeats are lost, both nodes become primary";
+        call.step("%s no longer has an arbiter. %s".formatted(mirror.name(), protection));
+    }
+
+    /** Deletes the lock that an arbiter may still store from an earlier use of the module name. */
+    public static void forget(NodeSession.Opener sessions, String arbiter, String module, Call call)
+            throws IOException, CommandFailed {
+        var forget = LockOperations.FORGET.arguments().with(Common.MODULE, module);
+        try (NodeSession session = sessions.open(arbiter)) {
+            String _ = session.call(call.request(forget));
+        }
+    }
+
+    private Mirror mirror(String name) throws IOException, CommandFailed {
+        if (!services.modules().isConfigured(Modules.valid(name))) {
+            refuseIfElsewhere(name);
+        }
+        ModuleHome module = services.modules().requiredActive(name);
+        ModuleConfig config = services.modules().active(name);
+        Heart heart = config == null ? null : config.heart();
+        if (config == null || heart == null) {
+            throw new CommandFailed(Code.INVALID_ARGUMENT, name + " is not a mirror")
+                    .because("only a mirror can have an arbiter");
+        }
+        KeptPair pair = KeptPair.read(module);
+        if (pair.nodes().size() != 2 || !pair.obstacle().isEmpty()) {
+            throw new CommandFailed(
+                            Code.CONFLICT, "the two nodes of %s are not known".formatted(name))
+                    .because(pair.obstacle());
+        }
+        return new Mirror(module, config, heart, pair.nodes());
+    }
+
+    private void refuseIfElsewhere(String name) throws IOException, CommandFailed {
+        List<String> nodes =
+                services.nodes().tables().stream()
+                        .filter(t -> t.modules().stream().anyMatch(m -> m.name().equals(name)))
+                        .map(table -> table.confinfo().node())
+                        .toList();
+        if (!nodes.isEmpty()) {
+            throw new CommandFailed(Code.NOT_FOUND, name + " is not configured on this node")
+                    .advise("run this command on " + String.join(" or ", nodes));
+        }
+    }
+
+    private boolean arbitersDiffer(Mirror mirror) throws IOException, CommandFailed {
+        return services.nodes().tables().stream()
+                        .flatMap(table -> table.modules().stream())
+                        .filter(module -> module.name().equals(mirror.name()))
+                        .map(module -> module.shared().getOrDefault(SharedSettings.ARBITER, ""))
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
+    /** A delivery copies all files of the module, so it must not carry other changes along. */
+    private void requireNoOtherChange(Mirror mirror) throws IOException, CommandFailed {
+        ModuleHome module = mirror.home();
+        if (new Delivery(services.modules(), module).isEdited()) {
+            throw new CommandFailed(
+                            Code.CONFLICT, module.current() + " has changes that are not applied")
+                    .because("this command would apply them too")
+                    .advise(
+                            "review them with %s, then undo them or apply them with %s",
+                            "safekit confdiff -m " + mirror.name(),
+                            "safekit -H %s -E %s"
+                                    .formatted(String.join(",", mirror.pair()), mirror.name()));
+        }
+        List<Difference> differences = services.nodes().differences(mirror.name());
+        if (!differences.isEmpty() && !arbitersDiffer(mirror)) {
+            throw new CommandFailed(
+                            Code.CONFLICT,
+                            "the nodes must have the same configuration of %s first"
+                                    .formatted(mirror.name()))
+                    .because(differences.getFirst().text());
+        }
+    }
+
+    private void requirePeer(Mirror mirror, Call call) throws IOException, CommandFailed {
+        NodeSession.Opener sessions = sessions(call);
+        for (String node : mirror.pair()) {
+            try {
+                sessions.open(node).close();
+            } catch (CommandFailed unreachable) {
+                throw ProtectionCheck.needsBothNodes(mirror.name(), unreachable.sentence());
+            }
+        }
+    }
+
+    private NodeSession.Opener sessions(Call call) throws CommandFailed {
+        return new NodeSession.Opener(
+                services.home(), services.cluster().required(), here, call.caller().user());
+    }
+
+    private void apply(Mirror mirror, UnaryOperator<String> edit, Call call)
+            throws IOException, CommandFailed {
+        Path file = mirror.home().userconfig();
+        byte[] original = Files.readAllBytes(file);
+        String edited = edit.apply(XmlBytes.decode(file.toString(), original).usable());
+        DurableFile.rewrite(file, edited.getBytes(StandardCharsets.UTF_8));
+        try {
+            var _ = delivery.deliverToAll(mirror.pair(), mirror.name(), call);
+        } catch (IOException | CommandFailed failed) {
+            DurableFile.rewrite(file, original);
+            throw failed;
+        }
+    }
+
+    /**
+     * @param sinceMicros older values of the lock belong to the previous arbiter
+     */
+    private void awaitProtection(Mirror mirror, String node, long sinceMicros, Call call)
+            throws IOException {
+        String name = mirror.name();
+        if (!services.supervisor().runs(name)) {
+            call.step(
+                    "The arbiter %s protects %s once the module has been started on both nodes"
+                            .formatted(node, name));
+            return;
+        }
+        long deadline = System.nanoTime() + CONFIRMATION_TIMEOUT.toNanos();
+        while (!isWorking(mirror.home(), sinceMicros)) {
+            if (call.isCancelled() || System.nanoTime() - deadline > 0) {
+                call.warn(
+                        ("Warning: both nodes must register with the arbiter %s before %s can fail"
+                                        + " over, and that has not happened yet. Start the module"
+                                        + " on both nodes, then check safekit status")
+                                .formatted(node, name));
+                return;
+            }
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        }
+        call.step("The arbiter %s protects %s from split brain".formatted(node, name));
+    }
+
+    private static boolean isWorking(ModuleHome module, long sinceMicros) throws IOException {
+        if (!Files.exists(module.resources())) {
+            return false;
+        }
+        try {
+            return ResourceStore.current(module.resources()).stream()
+                    .filter(each -> each.name().equals("arbiter.lock"))
+                    .anyMatch(
+                            each ->
+                                    each.dateMicros() >= sinceMicros
+                                            && WORKING.contains(each.value()));
+        } catch (SQLException e) {
+            throw new IOException(module.resources() + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package safekit.node.admin.init;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
+import safekit.api.init.Question;
+import safekit.core.init.TypedAnswers;
+import safekit.node.admin.configure.ProtectionCheck;
+import safekit.node.cluster.Cluster;
+
+/** The optional question for the arbiter of a mirror, in a cluster of more than two nodes. */
+record ArbiterQuestion(InitAnswers answers) {
+    static final String KEY = "arbiter";
+
+    private static final String NONE = "none";
+
+    /** Suggests the first node outside the mirror, once the mirror's nodes are known. */
+    Question question() throws CommandFailed {
+        Cluster cluster = answers.clusters().required();
+        List<String> all = cluster.config().nodes();
+        String peer = answers.text("peer").strip();
+        String suggestion =
+                all.stream()
+                        .filter(node -> all.contains(peer))
+                        .filter(node -> !node.equals(peer) && !node.equals(cluster.ownNode()))
+                        .findFirst()
+                        .orElse(NONE);
+        return new Question(
+                KEY, "Arbiter that prevents split brain (a third node, or none)", suggestion);
+    }
+
+    /** The chosen node; null for no arbiter. */
+    @Nullable String node() {
+        String typed = answers.text(KEY).strip();
+        Cluster cluster = answers.clusters().current();
+        if (cluster != null && cluster.config().nodes().contains(typed)) {
+            return typed;
+        }
+        return typed.isEmpty() || typed.equalsIgnoreCase(NONE) || TypedAnswers.isNo(typed)
+                ? null
+                : typed;
+    }
+
+    void check() throws CommandFailed {
+        String node = node();
+        if (node == null) {
+            return;
+        }
+        if (!answers.mirror() || answers.needsCluster()) {
+            throw new CommandFailed(
+                    Code.INVALID_ARGUMENT,
+                    "only a mirror in a cluster of at least three nodes can have an arbiter: omit --arbiter");
+        }
+        Cluster cluster = answers.clusters().required();
+        var check = new ProtectionCheck(answers.home(), cluster);
+        check.requireSuitable(node, answers.nodes(cluster));
+        check.requireSupport(List.of(node));
+        check.requireSupport(answers.nodes(cluster));
+    }
+}
