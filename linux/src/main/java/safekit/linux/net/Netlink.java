@@ -18,6 +18,7 @@ import safekit.linux.sys.ColdCall;
 final class Netlink implements AutoCloseable {
     static final int CREATE = 0x400;
     static final int EXCLUSIVE = 0x200;
+    static final int REPLACE = 0x100;
 
     private static final int FAMILY = 16;
     private static final int RAW_CLOSED_ON_EXEC = 3 | 0x80000;

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import safekit.linux.sys.CallFailed;
@@ -92,6 +93,15 @@ public record VirtualAddress(
      * @return whether the address was not there before
      */
     public boolean set() throws IOException {
+        return setFor(Duration.ZERO);
+    }
+
+    /**
+     * As {@link #set()}, but the kernel removes a new address unless it is renewed in time.
+     *
+     * @param lifetime whole seconds; zero for an address that never expires
+     */
+    public boolean setFor(Duration lifetime) throws IOException {
         Interface link = Interfaces.read().required(interfaceName);
         boolean added = true;
         try (var netlink = Netlink.route()) {
@@ -99,7 +109,7 @@ public record VirtualAddress(
                     "set " + this,
                     NEW_ADDRESS,
                     Netlink.CREATE | Netlink.EXCLUSIVE,
-                    body(link, attributes()));
+                    body(link, attributes(lifetime)));
         } catch (CallFailed failed) {
             if (failed.errno() != EEXIST) {
                 throw failed;
@@ -110,6 +120,35 @@ public record VirtualAddress(
             SourceRoutes.prefer(link, address);
         }
         return added;
+    }
+
+    /**
+     * Gives the address a new lifetime, which begins now. Its connections and routes are not
+     * affected. A missing address stays missing.
+     *
+     * @param lifetime see {@link #setFor(Duration)}
+     */
+    public void renew(Interfaces interfaces, Duration lifetime) throws IOException {
+        for (Interface link : interfaces.all()) {
+            for (InterfaceAddress own : link.addresses()) {
+                if (own.address().equals(address)) {
+                    // With another interface or prefix, the kernel would add a second address.
+                    new VirtualAddress(link.name(), address, own.prefixLength(), source)
+                            .replace(link, lifetime);
+                }
+            }
+        }
+    }
+
+    private void replace(Interface link, Duration lifetime) throws IOException {
+        keepOthers(link); // An expiry is a removal too.
+        try (var netlink = Netlink.route()) {
+            netlink.change(
+                    "renew " + this,
+                    NEW_ADDRESS,
+                    Netlink.REPLACE,
+                    body(link, attributes(lifetime)));
+        }
     }
 
     /**
@@ -176,13 +215,13 @@ public record VirtualAddress(
         return body;
     }
 
-    private NetlinkAttributes attributes() {
+    private NetlinkAttributes attributes(Duration lifetime) {
         byte[] bytes = address.getAddress();
         var attributes = new NetlinkAttributes().put(LOCAL, bytes).put(REMOTE, bytes);
         attributes.put(PROTOCOL, new byte[] {(byte) MARK});
+        attributes.put(CACHE_INFO, lifetimes(lifetime));
         if (family(address) == FAMILY_6) {
             attributes.put(FLAGS, NO_DUPLICATE_DETECTION | NO_PREFIX_ROUTE);
-            attributes.put(CACHE_INFO, lifetimes());
         } else {
             String label = interfaceName + LABEL_SUFFIX;
             if (label.length() <= LONGEST_LABEL) {
@@ -196,12 +235,14 @@ public record VirtualAddress(
     }
 
     /**
-     * The lifetimes of an IPv6 address that is valid but not preferred, so that the host does not
-     * choose it for its own connections.
+     * The preferred and the valid lifetime. An IPv6 address that is not the source is not
+     * preferred, so that the host does not choose it for its own connections.
      */
-    private byte[] lifetimes() {
+    private byte[] lifetimes(Duration lifetime) {
+        int valid = lifetime.isZero() ? FOR_EVER : Math.toIntExact(lifetime.toSeconds());
+        boolean preferred = source || family(address) == FAMILY_4;
         var info = ByteBuffer.allocate(16).order(ByteOrder.nativeOrder());
-        return info.putInt(source ? FOR_EVER : 0).putInt(FOR_EVER).array();
+        return info.putInt(preferred ? valid : 0).putInt(valid).array();
     }
 
     private byte[] broadcast(byte[] bytes) {

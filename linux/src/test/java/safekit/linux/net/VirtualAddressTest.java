@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static safekit.linux.net.TestNetwork.address;
 
 import java.io.IOException;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,6 +57,41 @@ class VirtualAddressTest {
         assertThat(left.getFirst().address()).isEqualTo(address(text));
         assertThat(network.in("a", left.getFirst()::remove)).isTrue();
         assertThat(network.in("a", () -> VirtualAddress.leftovers(Interfaces.read()))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10.99.0.100, 24", "fd99::100, 64"})
+    void a_lifetime_is_set_lifted_and_enforced(String text, int prefix) throws Exception {
+        var virtual = new VirtualAddress("eth0", address(text), prefix, false);
+        String show = "-o addr show dev eth0 to " + text;
+        network.in("a", () -> virtual.setFor(Duration.ofHours(1)));
+        assertThat(network.ip("a", show)).containsPattern("valid_lft 3[56]..sec");
+        renew(virtual, Duration.ZERO);
+        assertThat(network.ip("a", show)).contains("valid_lft forever").doesNotContain("dynamic");
+        renew(virtual, Duration.ofSeconds(1));
+        TestNetwork.await("the address expires", () -> !network.in("a", virtual::present));
+        renew(virtual, Duration.ofHours(1));
+        assertThat(network.ip("a", show)).isEmpty();
+    }
+
+    @Test
+    void an_expiring_address_does_not_take_the_own_address_with_it() throws Exception {
+        var virtual = new VirtualAddress("eth0", address("10.99.0.100"), 24, false);
+        network.ip("a", "addr del 10.99.0.1/24 dev eth0");
+        network.in("a", virtual::set);
+        network.ip("a", "addr add 10.99.0.1/24 dev eth0");
+        renew(virtual, Duration.ofSeconds(1));
+        TestNetwork.await("the address expires", () -> !network.in("a", virtual::present));
+        assertThat(network.ip("a", "addr show dev eth0")).contains("10.99.0.1/24");
+    }
+
+    private void renew(VirtualAddress virtual, Duration lifetime) throws Exception {
+        network.in(
+                "a",
+                () -> {
+                    virtual.renew(Interfaces.read(), lifetime);
+                    return true;
+                });
     }
 
     @Test

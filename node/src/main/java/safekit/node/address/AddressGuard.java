@@ -1,12 +1,15 @@
 package safekit.node.address;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import safekit.core.message.LogLine;
 import safekit.core.message.Message;
+import safekit.linux.clock.BootClock;
 import safekit.linux.net.Interfaces;
 import safekit.linux.net.VirtualAddress;
 
@@ -14,9 +17,12 @@ import safekit.linux.net.VirtualAddress;
  * Puts a virtual address back when another program removes it, as systemd-networkd does whenever it
  * restarts. Connections go on, and the application notices nothing. An address that is removed
  * again and again is left to its checker.
+ *
+ * <p>It also renews the lifetime of the addresses. It does both only while their {@link Lease}
+ * holds.
  */
 final class AddressGuard {
-    private static final long LOOK_MILLIS = 500;
+    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /**
      * In each tenth look the address is set again even when it is there, because the routes that
@@ -28,6 +34,7 @@ final class AddressGuard {
     private static final long WITHIN_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final List<VirtualAddress> addresses;
+    private final Supplier<Lease> leases;
     private final Announcer announcer;
     private final Consumer<LogLine> log;
     private final Thread thread;
@@ -35,6 +42,10 @@ final class AddressGuard {
     /** The times when addresses were put back within the last minute. */
     private final ArrayDeque<Long> restored = new ArrayDeque<>();
 
+    /** The lifetime that the addresses got last. */
+    private Duration lifetime;
+
+    private long renewedAt;
     private long looks;
     private boolean closed;
     private volatile boolean helpless;
@@ -44,9 +55,16 @@ final class AddressGuard {
         void announce(VirtualAddress address) throws IOException;
     }
 
-    /** Looks after addresses that are set, until {@link #close}. */
-    AddressGuard(List<VirtualAddress> addresses, Announcer announcer, Consumer<LogLine> log) {
+    /** Looks after addresses that were set with this lifetime, until {@link #close}. */
+    AddressGuard(
+            List<VirtualAddress> addresses,
+            Duration lifetime,
+            Supplier<Lease> leases,
+            Announcer announcer,
+            Consumer<LogLine> log) {
         this.addresses = List.copyOf(addresses);
+        this.lifetime = lifetime;
+        this.leases = leases;
         this.announcer = announcer;
         this.log = log;
         thread = Thread.ofPlatform().daemon().name("address guard").start(this::run);
@@ -66,14 +84,21 @@ final class AddressGuard {
     private void run() {
         try {
             while (look()) {
-                TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+                TimeUnit.NANOSECONDS.sleep(pauseNanos());
             }
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Puts missing addresses back. Returns false after {@link #close}. */
+    private long pauseNanos() {
+        Lease lease = leases.get();
+        return lease.isLimited()
+                ? Math.min(LOOK_NANOS, lease.renewalIntervalNanos() / 2)
+                : LOOK_NANOS;
+    }
+
+    /** Renews the addresses and puts missing ones back. Returns false after {@link #close}. */
     private synchronized boolean look() {
         if (closed) {
             return false;
@@ -81,12 +106,10 @@ final class AddressGuard {
         looks++;
         try {
             Interfaces interfaces = Interfaces.read();
-            for (VirtualAddress address : addresses) {
-                if (interfaces.owning(address.address()) == null) {
-                    restore(address);
-                } else if (address.source() && looks % LOOKS_PER_ROUTE == 0) {
-                    boolean _ = address.set();
-                }
+            Lease lease = leases.get();
+            long now = BootClock.nanos();
+            if (lease.holds(now)) {
+                maintain(interfaces, lease, now);
             }
             helpless = false;
         } catch (IOException refused) { // The interface is away: the next look tries again.
@@ -95,7 +118,28 @@ final class AddressGuard {
         return true;
     }
 
-    private void restore(VirtualAddress address) throws IOException {
+    private void maintain(Interfaces interfaces, Lease lease, long now) throws IOException {
+        long age = now - renewedAt;
+        // The kernel's timer may fire a little early.
+        boolean expired = !lifetime.isZero() && age >= lifetime.toNanos() * 9 / 10;
+        boolean due = lease.isLimited() && age >= lease.renewalIntervalNanos();
+        if (due || !lease.lifetime().equals(lifetime)) {
+            for (VirtualAddress address : addresses) {
+                address.renew(interfaces, lease.lifetime());
+            }
+            lifetime = lease.lifetime();
+            renewedAt = now;
+        }
+        for (VirtualAddress address : addresses) {
+            if (interfaces.owning(address.address()) == null) {
+                restore(address, lease, expired);
+            } else if (address.source() && looks % LOOKS_PER_ROUTE == 0) {
+                boolean _ = address.setFor(lease.lifetime());
+            }
+        }
+    }
+
+    private void restore(VirtualAddress address, Lease lease, boolean expired) throws IOException {
         long now = System.nanoTime();
         while (!restored.isEmpty() && now - restored.getFirst() > WITHIN_NANOS) {
             restored.removeFirst();
@@ -103,12 +147,17 @@ final class AddressGuard {
         if (restored.size() >= MOST) {
             throw new IOException(address + " is removed again and again");
         }
-        boolean _ = address.set();
-        restored.add(now);
+        boolean _ = address.setFor(lease.lifetime());
+        if (!expired) {
+            restored.add(now);
+        }
         announcer.announce(address);
         String what =
-                "another program had removed the virtual address %s: it is here again"
-                        .formatted(address.address().getHostAddress());
-        log.accept(Message.PRINT_EVENT.line(what).from("vipplug"));
+                expired
+                        ? "the virtual IP address %s expired while the module was unresponsive,"
+                                + " and has been restored"
+                        : "another program had removed the virtual address %s: it is here again";
+        String host = address.address().getHostAddress();
+        log.accept(Message.PRINT_EVENT.line(what.formatted(host)).from("vipplug"));
     }
 }

@@ -19,6 +19,12 @@ public interface Addresses {
      */
     void claim() throws IOException;
 
+    /**
+     * Passes on the state machine's decision, in each turn of its loop. Addresses with a lifetime
+     * expire when these calls stop. Returns at once.
+     */
+    default void lease(Lease latest) {}
+
     /** Announces the addresses once more; returns at once. */
     default void announceAgain() {}
 

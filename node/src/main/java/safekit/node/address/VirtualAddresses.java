@@ -18,6 +18,7 @@ import safekit.core.config.module.address.InterfaceConfig;
 import safekit.core.config.module.address.VirtualIp;
 import safekit.core.message.LogLine;
 import safekit.core.message.Message;
+import safekit.linux.clock.BootClock;
 import safekit.linux.net.AddressProbe;
 import safekit.linux.net.AddressWatch;
 import safekit.linux.net.Announce;
@@ -58,6 +59,7 @@ public final class VirtualAddresses implements Addresses {
     private List<Thread> announcers = List.of();
     private List<Planned> taken = List.of();
     private volatile @Nullable AddressGuard guard;
+    private volatile Lease lease = Lease.UNLIMITED;
 
     /**
      * Knows the hardware addresses of the peer. When the peer answers for a virtual address, that
@@ -141,7 +143,7 @@ public final class VirtualAddresses implements Addresses {
             throws IOException {
         var resolved = ResolvedAddresses.resolve(home, vip);
         var addresses = new VirtualAddresses(vip, resolved, Ignored.NONE, log);
-        addresses.set(addresses.probed());
+        addresses.set(addresses.probed(), Duration.ZERO);
     }
 
     /**
@@ -158,8 +160,9 @@ public final class VirtualAddresses implements Addresses {
     @Override
     public void claim() throws IOException {
         List<Planned> all = probed();
+        Duration lifetime = lease.lifetime();
         try {
-            set(all);
+            set(all, lifetime);
         } catch (IOException refused) { // All or none: a part of the clients would find nobody.
             drop();
             throw refused;
@@ -169,8 +172,15 @@ public final class VirtualAddresses implements Addresses {
         guard =
                 new AddressGuard(
                         all.stream().map(Planned::address).toList(),
+                        lifetime,
+                        () -> lease,
                         VirtualAddresses::announce,
                         log);
+    }
+
+    @Override
+    public void lease(Lease latest) {
+        lease = latest;
     }
 
     @Override
@@ -195,9 +205,9 @@ public final class VirtualAddresses implements Addresses {
         announcing(taken, true);
     }
 
-    private void set(List<Planned> all) throws IOException {
+    private void set(List<Planned> all, Duration lifetime) throws IOException {
         for (Planned each : all) {
-            each.address().set();
+            each.address().setFor(lifetime);
             announce(each.address());
             log.accept(Message.VIRTUAL_IP_SET.line(each.address().address().getHostAddress()));
         }
@@ -333,7 +343,7 @@ public final class VirtualAddresses implements Addresses {
         }
     }
 
-    private static Thread announcer(Planned planned, boolean now) {
+    private Thread announcer(Planned planned, boolean now) {
         return Thread.ofPlatform()
                 .daemon()
                 .name("arpreroute")
@@ -346,7 +356,7 @@ public final class VirtualAddresses implements Addresses {
                         });
     }
 
-    private static void announceLater(Planned planned) {
+    private void announceLater(Planned planned) {
         long begin = System.nanoTime();
         try {
             Iterator<Duration> times = announcements(planned.pace()).iterator();
@@ -372,7 +382,10 @@ public final class VirtualAddresses implements Addresses {
     }
 
     /** Announces an address again. A failure is like a lost packet; the address stays. */
-    private static void repeat(Planned planned) {
+    private void repeat(Planned planned) {
+        if (!lease.holds(BootClock.nanos())) {
+            return; // The peer may have taken over during a pause.
+        }
         try {
             announce(planned.address());
         } catch (IOException lost) {

@@ -39,6 +39,7 @@ import safekit.core.status.StaleState;
 import safekit.core.wire.ResourcesCodec;
 import safekit.linux.clock.BootClock;
 import safekit.node.address.Addresses;
+import safekit.node.address.Lease;
 import safekit.node.heartbeat.Heartbeats;
 import safekit.node.heartbeat.StoredRivalKey;
 import safekit.node.module.check.Witnesses;
@@ -200,6 +201,8 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
     @Override
     public void timePassed(long nowNanos) {
         happened(new Event.Turn(nowNanos));
+        means.addresses()
+                .lease(new Lease(nowNanos, state.addressLifetimeNanos(), state.renewsAddresses()));
     }
 
     @Override
