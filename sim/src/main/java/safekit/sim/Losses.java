@@ -1,8 +1,12 @@
 package safekit.sim;
 
+import java.util.List;
 import java.util.function.BooleanSupplier;
+import safekit.core.mirror.Event;
 import safekit.core.mirror.Phase;
+import safekit.core.mirror.Settings;
 import safekit.sim.chance.Draw;
+import safekit.sim.network.Network;
 
 /**
  * Checks that a protected pair does not only stay safe, but goes on (invariant P2). It plays one
@@ -21,6 +25,7 @@ final class Losses {
     }
 
     void playOne(Draw draw) {
+        equalizeTimeouts();
         int row = draw.below(6);
         Host lost = draw.flip() ? prim : second;
         world.trace(() -> "--- loss " + row + " of N" + lost.index);
@@ -50,6 +55,21 @@ final class Losses {
                 stays("the survivor", world.peer(lost)::serving);
             }
             default -> refereeThenNode(lost);
+        }
+    }
+
+    /** The primary is sure to ask first only if both nodes have the same configuration. */
+    private void equalizeTimeouts() {
+        long timeout = world.timeoutNanos;
+        var hearing =
+                new Settings.Hearing(
+                        world.pulseNanos,
+                        timeout,
+                        List.of(timeout, timeout),
+                        Network.LANS,
+                        world.protection);
+        for (Host host : world.hosts) {
+            host.raise(now -> new Event.HeartSet(now, hearing));
         }
     }
 

@@ -29,6 +29,13 @@ class ProtectionTest {
         }
     }
 
+    /** In this seed a node with failover off wins against a peer that was alone before. */
+    @Test
+    void without_data_a_node_that_lets_its_peer_serve_is_no_longer_sole() {
+        var options = SimulationOptions.withoutData(false).with(Kind.ARBITER);
+        assertThat(Simulation.run(581, options).violation()).isEmpty();
+    }
+
     @Test
     void silence_alone_lets_no_node_go_on() {
         isNeeded(

@@ -106,6 +106,29 @@ class WithoutDataTest {
     }
 
     @Test
+    void a_node_whose_join_was_interrupted_takes_over_after_a_swap() {
+        var play = Scenario.withoutData(1, false);
+        Host node = play.second();
+        Host peer = play.prim();
+        node.command(Command.stopstart);
+        play.until(() -> !node.disk.tuple.consistent());
+        node.processDies(false);
+        peer.command(Command.stop);
+        play.until(() -> peer.phase() == Phase.STOPPED);
+        play.start(node, Command.start);
+        play.until(node::serving);
+        play.start(peer, Command.start);
+        play.until(() -> node.phase() == Phase.PRIMARY && node.ready() && peer.ready());
+        node.command(Command.swap);
+        play.until(() -> peer.phase() == Phase.PRIMARY && peer.ready());
+        assertThat(node.phase()).as(play::traced).isEqualTo(Phase.SECONDARY);
+
+        peer.powerOff();
+        play.until(node::serving);
+        assertThat(node.phase()).as(play::traced).isEqualTo(Phase.ALONE);
+    }
+
+    @Test
     void two_that_served_apart_become_a_pair() {
         var play = Scenario.withoutData(1, false);
         play.second().command(Command.stop);

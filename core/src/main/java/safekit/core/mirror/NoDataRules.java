@@ -25,10 +25,8 @@ final class NoDataRules {
      * may serve after the answer. With an arbiter or fencing only a SOLE node starts by itself
      * while its peer is silent, so there must not be two.
      */
-    static boolean yieldsSole(Settings settings, Beat question) {
-        boolean mayServe =
-                question.failover() || question.prim() || hadApplication(question.tuple());
-        return !settings.replicated() && settings.protection().isOn() && mayServe;
+    static boolean yieldsSole(Settings settings) {
+        return !settings.replicated() && settings.protection().isOn();
     }
 
     /** Whether the application was on this node last, as far as this node knows. */

@@ -495,7 +495,10 @@ final class StartRules {
     static void rise(Move move) {
         MirrorState s = move.s;
         Tuple t = s.tuple;
-        if (s.order.command() == Command.primforce) {
+        // Without data an interrupted join leaves no mixture. If the mark stayed, this node would
+        // not take over after a swap.
+        boolean markedInVain = !s.settings.replicated() && !t.consistent();
+        if (s.order.command() == Command.primforce || markedInVain) {
             t = t.forced(move.fresh());
         } else if (t.id() == 0) {
             t = t.first(move.fresh());

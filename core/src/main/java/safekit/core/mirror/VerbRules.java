@@ -73,7 +73,7 @@ final class VerbRules {
         if (idle
                 && s.tuple.standing() == Standing.SOLE
                 && (move.meeting(beat).source() == Meeting.Source.PEER
-                        || NoDataRules.yieldsSole(s.settings, beat))) {
+                        || NoDataRules.yieldsSole(s.settings))) {
             move.because("the peer will be the source: says so durably before it answers");
             move.persist(s.tuple.stale());
         }

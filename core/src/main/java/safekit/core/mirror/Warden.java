@@ -172,8 +172,7 @@ public final class Warden {
                         state.settings().node(),
                         state.settings().name());
         var meeting = state.settings().meeting(self, beat.standpoint(state.settings().peerName()));
-        if (meeting.source() != Meeting.Source.PEER
-                && !NoDataRules.yieldsSole(state.settings(), beat)) {
+        if (meeting.source() != Meeting.Source.PEER && !NoDataRules.yieldsSole(state.settings())) {
             return state;
         }
         effects.add(new Effect.Persist(tuple.stale()));
