@@ -75,7 +75,7 @@ public record NodeForwarder(Home home, ClusterCommands clusters, Answer.Handler 
     private List<String> nodes(Call call, Cluster cluster) throws IOException, CommandFailed {
         String named = call.get(Common.NODES);
         var nodes = new ArrayList<>(NodeNames.parse(named, cluster.config()));
-        String module = call.arguments().text(Common.MODULE);
+        String module = call.arguments().moduleName();
         var modules = new Modules(home);
         if (named.strip().equals("*") && modules.configured().contains(module)) {
             ModuleConfig config = modules.readable(module);
