@@ -42,7 +42,7 @@ help:
 	@echo "make screenshot  renews the README's picture of the console"
 	@echo "make compatibility  the acceptance tests of the first release on today's tree: TEST as above"
 	@echo "make demo     a failover on two hosts, a farm of three, then the web console: ARGS=--exit to end by itself"
-	@echo "make bench    figures and their baselines: AREA=console, failover, farm, footprint, replication, resync, sim, web; QUICK=1; for replication ONLY=jobs TARGETS=alone,sync BEFORE=commit"
+	@echo "make bench    figures and their baselines: AREA=console, failover, farm, footprint, replication, resync, sim, web; QUICK=1; for failover ONLY=arbiter,no_arbiter,load,takeover; for replication ONLY=jobs TARGETS=alone,sync BEFORE=commit"
 	@echo "make soak     what CI runs small at its full size, hours: SEEDS=200000 DAYS=500 ROUNDS=100 OPERATIONS=1000000"
 	@echo "make days     days of a random administrator, a part of soak: DAYS=500 from SEED=1 on PAIRS=10, or ONLY=7,9"
 	@echo "make sim      simulation: SEEDS=100000, or SEED=7 to replay one with its trace, STEPS=3,8 of it; COMMIT=write or sync; WITH=arbiter or fencing"

@@ -1,18 +1,30 @@
 package safekit.bench.run;
 
+import java.time.Duration;
+import java.util.List;
 import java.util.Random;
+import java.util.function.Consumer;
 import safekit.bench.cost.Writes;
 import safekit.bench.figures.Report;
+import safekit.bench.takeover.Outages;
 import safekit.bench.takeover.Takeovers;
 import safekit.lab.product.NotesModule;
 import safekit.lab.product.Pair;
 
 /**
- * Measures one mirror module on two nodes: what a synced write costs, and how fast the other node
- * takes over.
+ * Measures one mirror module: how long clients wait when a node is lost, with and without an
+ * arbiter, whether CPU load causes false failovers, and what each kind of takeover costs.
  */
-final class FailoverArea implements PairArea {
-    private static final NotesModule MODULE = NotesModule.quick();
+final class FailoverArea implements Area {
+    private static final String ARBITER = "arbiter";
+    private static final String NO_ARBITER = "no_arbiter";
+    private static final String LOAD = "load";
+    private static final String TAKEOVER = "takeover";
+    private static final List<String> PARTS = List.of(ARBITER, NO_ARBITER, LOAD, TAKEOVER);
+
+    private static final NotesModule WITHOUT_ARBITER = NotesModule.defaults();
+    private static final NotesModule WITH_ARBITER =
+            WITHOUT_ARBITER.withArbiter(Duration.ofSeconds(2));
 
     @Override
     public String name() {
@@ -20,21 +32,73 @@ final class FailoverArea implements PairArea {
     }
 
     @Override
-    public Pair open() {
-        return Pair.open(MODULE);
-    }
-
-    @Override
     public void describe(Report report) {
         report.remark(
-                "heartbeat timeout %d ms, subtracted from power_off; %s"
-                        .formatted(MODULE.timeout().toMillis(), Takeovers.method()));
+                "default timeouts except in %s: heartbeat %d s, arbiter %d s"
+                        .formatted(
+                                TAKEOVER,
+                                WITH_ARBITER.timeout().toSeconds(),
+                                WITH_ARBITER.arbiter().toSeconds()));
+        report.remark("outage: no write is acknowledged after the primary's power is cut;");
+        report.remark("  it includes start_prim and up to 250 ms until the client reconnects");
+        report.remark("stall: no write is acknowledged after the secondary's power is cut");
+    }
+
+    /** The parts that a list with commas names; all of them if it is empty. */
+    static List<String> parts(String only) {
+        List<String> parts = only.isEmpty() ? PARTS : List.of(only.split(",", -1));
+        for (String part : parts) {
+            if (!PARTS.contains(part)) {
+                throw new IllegalArgumentException(
+                        "There is no part `" + part + "`. Parts: " + PARTS);
+            }
+        }
+        return parts;
     }
 
     @Override
-    public void measure(Report report, Pair pair, Request request) {
+    public void measure(Report report, Request request) {
+        List<String> parts = parts(request.only());
         Size size = request.quick() ? Size.QUICK : Size.FULL;
-        var takeovers = new Takeovers(pair, MODULE.timeout(), new Random(request.seed()));
+        var random = new Random(request.seed());
+        if (parts.contains(ARBITER)) {
+            outages(
+                    WITH_ARBITER,
+                    random,
+                    it -> it.measurePowerCuts(report, ARBITER, size.rounds()));
+        }
+        if (parts.contains(NO_ARBITER)) {
+            int rounds = size.rounds() / 3; // Each takes two heartbeat timeouts.
+            outages(WITHOUT_ARBITER, random, it -> it.measurePowerCuts(report, NO_ARBITER, rounds));
+        }
+        if (parts.contains(LOAD)) {
+            report.remark(
+                    "load: with an arbiter, one busy loop per CPU on each of three hosts for %d s"
+                            .formatted(size.load().toSeconds()));
+            outages(WITH_ARBITER, random, it -> it.measureUnderLoad(report, LOAD, size.load()));
+        }
+        if (parts.contains(TAKEOVER)) {
+            NotesModule module = NotesModule.quick();
+            onPair(module, pair -> takeovers(report, pair, module.timeout(), size, random));
+        }
+    }
+
+    private static void outages(NotesModule module, Random random, Consumer<Outages> measurement) {
+        onPair(module, pair -> measurement.accept(new Outages(pair, module, random)));
+    }
+
+    private static void onPair(NotesModule module, Consumer<Pair> measurement) {
+        try (var pair = Pair.open(module)) {
+            Area.telling(pair::describe, () -> measurement.accept(pair));
+        }
+    }
+
+    private static void takeovers(
+            Report report, Pair pair, Duration timeout, Size size, Random random) {
+        report.remark(
+                "takeover: heartbeat timeout %d ms, subtracted from power_off; %s"
+                        .formatted(timeout.toMillis(), Takeovers.method()));
+        var takeovers = new Takeovers(pair, timeout, random);
         pair.firstAlone();
         Writes.measure(report, pair.node1(), "alone", size.appends());
         pair.paired();

@@ -81,7 +81,8 @@ final class ScriptTimes {
                 .toList();
     }
 
-    private List<Run> since(String script, long afterNanos) {
+    /** The runs of a script that began after a moment. */
+    List<Run> since(String script, long afterNanos) {
         return parse(text()).stream()
                 .filter(run -> run.script().equals(script) && run.beginNanos() > afterNanos)
                 .toList();

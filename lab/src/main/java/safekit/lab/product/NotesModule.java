@@ -60,6 +60,13 @@ public record NotesModule(
                 Duration.ZERO);
     }
 
+    /** The same mirror with the product's default timeouts for heartbeats and replication. */
+    public static NotesModule defaults() {
+        Duration timeout = Duration.ofSeconds(30);
+        return new NotesModule(
+                timeout, PULSES, "alone", true, false, new TreeMap<>(), "", Duration.ZERO);
+    }
+
     private static String seconds(int usual) {
         return Await.patient(Duration.ofSeconds(usual)).toSeconds() + "s";
     }
