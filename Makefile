@@ -17,12 +17,13 @@ ROUNDS := 100
 POWER_OFFS = -Dpostgres.rounds=$(ROUNDS) -Dsqlite.rounds=$(ROUNDS) -Dmariadb.rounds=$(ROUNDS) \
     $(if $(SEED),-Dpower.seed=$(SEED))
 FIRST_RELEASE := 8d86165
+WITHOUT_ARBITERS := b074fb14
 # Puts the sources of an earlier commit into target/before.
 checkout = rm -rf target/before && git clone -q . target/before && git -C target/before checkout -q $(1)
 # Java compiles for speed here, as it does in use.
 LONG_LAB := mvn -B -pl lab test -Pacceptance -Dlab.java.options=
 
-.PHONY: help test test-all prepare-demo prepare-test prepare-packages unit check formatted lint format sim dist packages check-packages test-packages test-month try-packages lab stories screenshot compatibility demo bench soak days classes clean
+.PHONY: help test test-all prepare-demo prepare-test prepare-packages unit check formatted lint format sim dist packages check-packages test-packages test-month try-packages lab stories screenshot compatibility mixed-versions demo bench soak days classes clean
 
 help:
 	@echo "make test     unit tests, the main acceptance tests and the main stories, then the time of each class"
@@ -41,6 +42,7 @@ help:
 	@echo "make stories  the console in Chromium against lab hosts: STORY=file for one"
 	@echo "make screenshot  renews the README's picture of the console"
 	@echo "make compatibility  the acceptance tests of the first release on today's tree: TEST as above"
+	@echo "make mixed-versions  a rolling upgrade from the last release without arbiters, which then gets one"
 	@echo "make demo     a failover on two hosts, a farm of three, then the web console: ARGS=--exit to end by itself"
 	@echo "make bench    figures and their baselines: AREA=console, failover, farm, footprint, replication, resync, sim, web; QUICK=1; for failover ONLY=arbiter,no_arbiter,load,takeover; for replication ONLY=jobs TARGETS=alone,sync BEFORE=commit"
 	@echo "make soak     what CI runs small at its full size, hours: SEEDS=200000 DAYS=500 ROUNDS=100 OPERATIONS=1000000"
@@ -133,6 +135,11 @@ compatibility: prepare-test $(BUILT)
 	cd target/before && mvn -B -pl lab test -Pacceptance $(if $(TEST),-Dtest=$(TEST)) \
 	    -Dsafekit.dist=$(CURDIR)/target/safekit
 
+mixed-versions: prepare-test $(BUILT)
+	$(call checkout,$(WITHOUT_ARBITERS))
+	target/before/packaging/dist
+	$(MAKE) lab TEST='ArbiterCommandsTest#mixed*' LAB_OPTIONS=-Dsafekit.older=$(CURDIR)/target/before/target/safekit
+
 demo: prepare-demo $(BUILT)
 	$(MVN) compile -pl lab
 	$(JDK25)/bin/java --enable-native-access=safekit.lab -p lab/target/classes \
@@ -174,6 +181,7 @@ soak: prepare-test $(BUILT)
 	$(LONG_LAB) -Dtest=ManyModulesTest -Dmodules.count=32
 	$(LONG_LAB) -Dtest=SteadyTest -Dsteady.minutes=$(or $(MINUTES),45)
 	$(MAKE) compatibility
+	$(MAKE) mixed-versions
 	$(MAKE) try-packages
 	$(MAKE) test-month
 

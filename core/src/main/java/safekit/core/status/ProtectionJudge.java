@@ -53,6 +53,9 @@ public final class ProtectionJudge {
         if (!failing.isEmpty()) {
             return summary(first, Health.FAILING, text + ", not working on " + failing);
         }
+        if (!matching(ProtectionState::isUnconfirmed).isEmpty()) {
+            return summary(first, Health.UNKNOWN, text + ", not confirmed yet");
+        }
         return states.values().stream().allMatch(ProtectionState::works)
                 ? summary(first, Health.WORKING, text + ", working")
                 : summary(first, Health.UNKNOWN, text + ", not tested yet");
@@ -103,20 +106,29 @@ public final class ProtectionJudge {
 
     private Matter arbiterDown(String node, String affected) {
         String arbiter = state(node).arbiter();
+        var steps = new ArrayList<>(List.of(new Step(arbiter, "safekit status")));
+        if (states.size() == 2) {
+            steps.add(
+                    new Step(
+                            "If %s is lost for good, restore failover without its protection"
+                                    .formatted(arbiter),
+                            node,
+                            "safekit arbiter remove -m " + module));
+        }
         return problem(
-                "the arbiter %s does not answer %s".formatted(arbiter, affected),
+                "the arbiter %s is unreachable from %s".formatted(arbiter, affected),
                 ("If the two nodes lose contact now, or one fails, a node that cannot reach the"
                                 + " arbiter does not run the application. Check that %s is powered"
                                 + " on, that its network is up and that safeadmin is running.")
                         .formatted(arbiter),
-                new Step(arbiter, "safekit status"));
+                steps.toArray(Step[]::new));
     }
 
     private Matter lockStuck(String node) {
         ProtectionState state = state(node);
         String holder = state.lock().equals(ProtectionState.LOCAL) ? node : "the peer of " + node;
         return problem(
-                state.lock().equals(ProtectionState.UNCONFIRMED)
+                state.isUnconfirmed()
                         ? "the arbiter %s has not heard from both nodes".formatted(state.arbiter())
                         : "%s has not released the arbiter's lock".formatted(holder),
                 ("Both nodes of a pair that is in sync must release the lock. Check that both can"
@@ -126,8 +138,8 @@ public final class ProtectionJudge {
                 step(node, "state -v"));
     }
 
-    private Matter problem(String what, String cause, Step step) {
-        return new Matter(Level.ATTENTION, module, NO_FAILOVER + what, cause, List.of(step));
+    private Matter problem(String what, String cause, Step... steps) {
+        return new Matter(Level.ATTENTION, module, NO_FAILOVER + what, cause, List.of(steps));
     }
 
     private Step step(String node, String verb) {

@@ -41,7 +41,14 @@ public record ProtectionState(
 
     /** Whether the protection is known to work. */
     public boolean works() {
-        return !fails() && (kind == Kind.WITNESS ? witness : state).equals(Resources.UP);
+        return !fails()
+                && !isUnconfirmed()
+                && (kind == Kind.WITNESS ? witness : state).equals(Resources.UP);
+    }
+
+    /** A new arbiter grants nothing until both nodes have registered with it. */
+    boolean isUnconfirmed() {
+        return lock.equals(UNCONFIRMED);
     }
 
     boolean isDown() {

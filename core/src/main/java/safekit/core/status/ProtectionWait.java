@@ -112,7 +112,7 @@ final class ProtectionWait {
     }
 
     private Matter forArbiter(String what) {
-        if (protection.lock().equals(ProtectionState.UNCONFIRMED)) {
+        if (protection.isUnconfirmed()) {
             return forcible(
                     what,
                     "The arbiter's record is new, and it grants no lock until it has heard from"

@@ -84,8 +84,16 @@ class ProtectionStatusTest {
         assertThat(report.modules().getFirst().known()).isTrue();
         assertThat(advice(report))
                 .containsExactly(
-                        "automatic failover is not possible: the arbiter node3 does not answer node1 and node2",
-                        "node3$ safekit status");
+                        "automatic failover is not possible: the arbiter node3 is unreachable from node1 and node2",
+                        "node3$ safekit status",
+                        "node1$ safekit arbiter remove -m db");
+    }
+
+    @Test
+    void a_new_arbiter_does_not_work_before_both_nodes_have_registered() {
+        Member alone = member("node1", "ALONE Ready" + ARBITER + "answers=up;lock=unconfirmed");
+        assertThat(report(alone, member("node2", "STOP NotReady"), NODE3).text())
+                .contains("db: split-brain protection by arbiter node3, not confirmed yet.");
     }
 
     @Test

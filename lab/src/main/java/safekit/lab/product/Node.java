@@ -110,6 +110,15 @@ public final class Node {
         boot();
     }
 
+    /** Replaces the programs with those of this dist tree, and restarts safeadmin. */
+    public void changeVersion(Path dist) {
+        endDaemon();
+        host.copyIn(dist, host.disk().resolve("dist"));
+        sh("rm -r safekit/private/lib && cp -alf dist/. safekit && rm -r dist && sync -f .")
+                .orThrow();
+        boot();
+    }
+
     /**
      * Switches the host on if it is off, and starts the daemon. Returns when it answers commands.
      */

@@ -100,6 +100,14 @@ public final class StoredPair implements AutoCloseable {
         Node.boot(nodes);
     }
 
+    /** Adds node3, which has no module, to the cluster. */
+    public void addThirdNode() {
+        Node third = node(lab, "node3");
+        third.install(Pair.dist());
+        third.boot();
+        Clusters.configure(lab, List.of(nodes.getFirst(), nodes.getLast(), third));
+    }
+
     /** Stores the disks of the nodes, which are off, in this directory. They stay off. */
     public void store(Path directory) {
         try {

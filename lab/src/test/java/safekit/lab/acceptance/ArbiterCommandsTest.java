@@ -5,26 +5,42 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import safekit.lab.host.Await;
 import safekit.lab.host.Outcome;
+import safekit.lab.product.Clusters;
 import safekit.lab.product.Node;
+import safekit.lab.product.Pair;
 import safekit.lab.product.Servers;
 
-/** {@code safekit arbiter} and {@code init --arbiter}, used carelessly on three nodes. */
+/** The commands that manage an arbiter and report on it, used carelessly on three nodes. */
 @Tag("lab")
 @Tag("slow")
 class ArbiterCommandsTest {
     private static final String FILE = "safekit/modules/app/conf/userconfig.xml";
     private static final String ADD_BY_HAND =
             "sed -i 's|</heart>|<arbiter node=\"node3\"/>&|' " + FILE;
+    private static final Pattern HERE = Pattern.compile("(?m)^ +here: +(.*)$");
 
     private final Servers servers = Servers.open(3, "unused");
     private final Node node1 = servers.nodes().get(0).with("app");
     private final Node node2 = servers.nodes().get(1).with("app");
     private final Node node3 = servers.nodes().get(2).with("app");
+
+    @RegisterExtension final FailureReport report = new FailureReport(() -> List.of(node1, node2));
+
+    @BeforeEach
+    void uninstallTheFarm() {
+        servers.nodes().forEach(node -> node.order("module", "uninstall"));
+    }
 
     @AfterEach
     void close() {
@@ -32,25 +48,25 @@ class ArbiterCommandsTest {
     }
 
     private Outcome init(String... more) {
-        var words = new ArrayList<>(List.of("init", "-m", "app", "--yes", "--peer", "node2"));
-        words.addAll(List.of("--ip", servers.virtualAddress(), "--services", "service1"));
+        var words = new ArrayList<>(List.of("init", "notes.safe", "--yes", "--peer", "node2"));
+        words.addAll(List.of("--ip", servers.virtualAddress()));
         words.addAll(List.of("--directory", node1.replicated().toString()));
         words.addAll(List.of(more));
-        return node1.safekit(words.toArray(String[]::new));
+        return node1.attempt(words.toArray(String[]::new));
     }
 
-    private void installServices() {
-        for (Node node : List.of(node1, node2)) {
-            Services.install(node, "127.0.0.1", List.of(80), List.of());
-        }
+    private void startPair() {
+        node1.prim().becomes("ALONE Ready");
+        node2.second().becomes("SECOND Ready");
+        node1.becomes("PRIM Ready");
     }
 
     private static Outcome add(Node node, String arbiter) {
-        return node.safekit("arbiter", "add", arbiter, "-m", "app");
+        return node.attempt("arbiter", "add", arbiter);
     }
 
     private static Outcome remove(Node node) {
-        return node.safekit("arbiter", "remove", "-m", "app");
+        return node.attempt("arbiter", "remove");
     }
 
     private static String file(Node node) {
@@ -62,17 +78,54 @@ class ArbiterCommandsTest {
         assertThat(outcome.exit()).isEqualTo(1);
     }
 
+    /** Waits until the status has these texts, wherever it breaks its lines, and returns it. */
+    private static String awaitStatus(Node node, String... texts) {
+        var status = new AtomicReference<>("");
+        Await.until(
+                "the status on %s has %s".formatted(node.name(), List.of(texts)),
+                WithArbiter.PROGRESS,
+                () -> {
+                    status.set(node.safekit("status").out());
+                    String line = status.get().replaceAll("\\s+", " ");
+                    return Stream.of(texts).allMatch(line::contains);
+                });
+        return status.get();
+    }
+
+    /**
+     * Runs the commands that the text advises for this node, as if they were pasted into a shell.
+     */
+    private static void paste(Node node, String text) {
+        List<String> commands = HERE.matcher(text).results().map(each -> each.group(1)).toList();
+        assertThat(commands).isNotEmpty();
+        node.sh("set -e; PATH=$PATH:%s; %s".formatted(node.safe(), String.join("; ", commands)))
+                .orThrow();
+    }
+
+    /** Metrics come from the last report of the module's process, so they lag behind the status. */
+    private static void awaitMetric(Node node, String line) {
+        Await.until(line, WithArbiter.PROGRESS, () -> node.safekit("metrics").out().contains(line));
+    }
+
+    private void hasNoArbiterResources() {
+        for (Node node : List.of(node1, node2)) {
+            Await.until(
+                    "the arbiter's resources are gone on " + node.name(),
+                    WithArbiter.PROGRESS,
+                    () -> !node.attempt("state", "-v").orThrow().out().contains("arbiter."));
+        }
+    }
+
     @Test
     void a_running_mirror_gets_and_loses_its_arbiter_on_both_nodes_or_on_neither() {
-        installServices();
         init().orThrow();
-        node1.prim().becomes("ALONE Ready");
-        node2.second().becomes("SECOND Ready");
+        startPair();
         String original = file(node1);
 
         refused(add(node3, "node3"), "run this command on node1 or node2");
         refused(add(node1, "node2"), "node2 cannot be both");
-        refused(add(node1, "nod3"), "not a node of the cluster");
+        refused(add(node1, "nod3"), "did you mean 'node3'?");
+        refused(node1.attempt("-H", "*", "arbiter", "add", "node3"), "without -H");
         for (Node edited : List.of(node1, node2)) {
             edited.sh("echo '<!-- draft -->' >> " + FILE).orThrow();
             refused(add(node1, "node3"), "not applied");
@@ -85,11 +138,15 @@ class ArbiterCommandsTest {
         assertThat(file(node1)).contains("<arbiter node=\"node3\"").isEqualTo(file(node2));
         assertThat(node1.safekit("-H", "*", "-E", "app").orThrow().out())
                 .contains("on node1, node2\n");
-        assertThat(node1.safekit("-H", "*", "state", "-m", "app").orThrow().out())
-                .doesNotContain("node3");
+        assertThat(node1.attempt("-H", "*", "state").orThrow().out()).doesNotContain("node3");
+        assertThat(node1.safekit("-H", "*", "level").orThrow().out()).contains("Server=node3");
+        node1.sh("sed -i s/node3/third/ var/cluster/cluster.xml").orThrow();
+        refused(node1.safekit("-H", "*", "-G"), "safekit arbiter remove -m app");
+        node1.sh("sed -i s/third/node3/ var/cluster/cluster.xml").orThrow();
 
         node3.endDaemon();
-        assertThat(remove(node1).orThrow().out()).contains("Nothing protects it");
+        paste(node1, awaitStatus(node1, "the arbiter node3 is unreachable from node1 and node2"));
+        hasNoArbiterResources();
         assertThat(remove(node2).orThrow().out()).contains("has no arbiter");
         refused(add(node1, "node3"), "node3 does not answer");
         assertThat(file(node2)).isEqualTo(original);
@@ -99,36 +156,100 @@ class ArbiterCommandsTest {
 
     @Test
     void init_sets_an_arbiter_that_one_node_cannot_remove_alone() {
-        installServices();
         refused(init("--arbiter", "node2"), "node2 cannot be both");
         init("--arbiter", "node3").orThrow();
         assertThat(file(node2)).contains("<arbiter node=\"node3\"");
         refused(node1.safekit("-H", "node1,node3", "-E", "app"), "node3 cannot be both");
+        startPair();
+        refused(node3.attempt("why"), "this node only stores its arbiter lock");
+        assertThat(node3.safekit("module", "list").orThrow().out()).doesNotContain("app");
+
+        node1.order("module", "stop");
+        assertThat(remove(node1).orThrow().out()).contains("Nothing protects it");
+        hasNoArbiterResources();
+        assertThat(add(node1, "node3").orThrow().out())
+                .contains("once the module has been started");
 
         node2.endDaemon();
         refused(remove(node1), "only while both of its nodes are reachable");
         node1.sh("sed -i '/<arbiter node/d' " + FILE).orThrow();
-        refused(node1.safekit("config", "-m", "app"), "only while both of its nodes are reachable");
+        refused(node1.attempt("config"), "only while both of its nodes are reachable");
+    }
+
+    @Test
+    void the_reports_follow_the_arbiter_and_their_advice_works() {
+        init().orThrow();
+        startPair();
+        paste(node1, node1.safekit("healthcheck").out());
+        for (Node node : servers.nodes()) {
+            var _ = awaitStatus(node, "protection by arbiter node3, working.", "All is well.");
+        }
+        assertThat(node2.safekit("healthcheck").out())
+                .contains("[OK] The arbiter node3 is configured");
+        awaitMetric(node2, "safekit_protection_up module=app 1");
+
+        node3.host().powerOff();
+        var _ = awaitStatus(node2, "not working on node1 and node2");
+        assertThat(node2.safekit("healthcheck").out())
+                .contains("[WARN] Automatic failover is not possible");
+        awaitMetric(node2, "safekit_protection_up module=app 0");
+
+        node1.host().powerOff();
+        String status =
+                awaitStatus(
+                        node2,
+                        "node2 is waiting for the arbiter node3",
+                        "sure that node1 is powered off");
+        assertThat(node2.attempt("why").out())
+                .contains("may not run the application without node1: the arbiter does not answer");
+        paste(node2, status);
+        node2.becomes("ALONE Ready");
+
+        node3.boot();
+        node1.boot();
+        node1.start().becomes("SECOND Ready");
+        var _ = awaitStatus(node3, "protection by arbiter node3, working.", "All is well.");
     }
 
     @Test
     @EnabledIfSystemProperty(named = "safekit.older", matches = ".+")
-    void a_node_of_a_release_without_arbiters_is_named_in_the_refusal() {
-        node2.safekit("module", "uninstall", "-m", "unused").orThrow();
-        node2.endDaemon();
-        node2.sh("rm -rf " + node2.safe()).orThrow();
-        node2.host().copyIn(Path.of(System.getProperty("safekit.older")), node2.safe());
-        node2.boot();
-        installServices();
-        String older = "node2 runs an older SafeKit release";
-        refused(init("--arbiter", "node3"), older);
+    void mixed_versions_refuse_an_arbiter_until_all_three_nodes_are_upgraded() {
+        for (Node node : servers.nodes()) {
+            node.changeVersion(Path.of(System.getProperty("safekit.older")));
+        }
+        Clusters.agree(node1);
         init().orThrow();
-        refused(add(node1, "node3"), older);
+        startPair();
+        node1.sh("echo older >replicated/written && sync replicated/written").orThrow();
 
-        node2.sh(ADD_BY_HAND).orThrow();
-        refused(node2.safekit("-H", "node1,node2", "-E", "app"), older);
+        upgrade(node3);
+        upgrade(node1);
+        String older = " runs an older SafeKit release, which does not support an arbiter";
+        refused(add(node1, "node3"), "node2" + older);
         node1.sh(ADD_BY_HAND).orThrow();
-        refused(node1.safekit("-H", "node1,node2", "-E", "app"), older);
-        refused(node1.safekit("config", "-m", "app"), older);
+        refused(node1.safekit("-H", "node1,node2", "-E", "app"), "node2" + older);
+        node2.sh(ADD_BY_HAND).orThrow();
+        refused(node2.attempt("config"), "unknown element <arbiter>");
+        refused(node1.attempt("config"), "node2" + older);
+        for (Node edited : List.of(node1, node2)) {
+            edited.sh("sed -i 's|<arbiter node=\"node3\"/>||' " + FILE).orThrow();
+        }
+
+        upgrade(node2);
+        node3.changeVersion(Path.of(System.getProperty("safekit.older")));
+        refused(add(node1, "node3"), "node3" + older);
+        upgrade(node3);
+        assertThat(add(node1, "node3").orThrow().out()).contains("protects app from split brain");
+        node1.host().powerOff();
+        node2.becomes("ALONE Ready").logged(WithArbiter.GRANTED);
+        assertThat(node2.sh("cat replicated/written").out()).isEqualTo("older\n");
+    }
+
+    private void upgrade(Node node) {
+        node.changeVersion(Pair.dist());
+        if (node != node3) {
+            node.becomes("SECOND Ready");
+        }
+        var _ = awaitStatus(node, "safe on both nodes");
     }
 }

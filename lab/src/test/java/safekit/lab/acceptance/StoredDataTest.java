@@ -14,8 +14,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import safekit.lab.host.Await;
+import safekit.lab.host.Cut;
 import safekit.lab.host.Outcome;
 import safekit.lab.observe.Tree;
+import safekit.lab.product.Clusters;
 import safekit.lab.product.Node;
 import safekit.lab.product.StoredPair;
 
@@ -75,6 +77,28 @@ class StoredDataTest {
     @ParameterizedTest
     @ValueSource(strings = {"8d86165/shutdown", "8d86165/power-off"})
     void modules_go_on_with_what_an_older_version_has_stored(String archive) {
+        var _ = openAndCheck(archive);
+    }
+
+    @ParameterizedTest
+    @Tag("slow")
+    @ValueSource(strings = {"b074fb14/shutdown", "b074fb14/power-off"})
+    void modules_of_a_version_without_arbiters_open_and_accept_one(String archive) {
+        StoredPair pair = openAndCheck(archive);
+        pair.addThirdNode();
+        Node primary = pair.module("stopped").getFirst();
+        Node secondary = pair.module("stopped").getLast();
+        Clusters.agree(primary);
+        assertThat(primary.attempt("arbiter", "add", "node3").orThrow().out())
+                .contains("The arbiter node3 protects stopped from split brain");
+
+        pair.lab().cut(Cut.around(primary.name()));
+        secondary.becomes("ALONE Ready").logged(WithArbiter.GRANTED);
+        primary.becomes("WAIT NotReady");
+        assertThat(differences(pair.module("stopped"))).isEmpty();
+    }
+
+    private StoredPair openAndCheck(String archive) {
         StoredPair pair = StoredPair.stored(ARCHIVES.resolve(archive), YOUNGER);
         opened = pair;
         for (String name : List.of("split", "running")) {
@@ -91,6 +115,7 @@ class StoredDataTest {
         hasItsData(stopped);
         keysAndLogsAreThere(pair.module("running"));
         quarantineIsThere(pair.module("split").getLast());
+        return pair;
     }
 
     private static void isPaired(List<Node> nodes) {

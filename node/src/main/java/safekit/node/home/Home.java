@@ -51,6 +51,11 @@ public record Home(Path safe, Path var) {
         return var.resolve("cluster");
     }
 
+    /** The directory of the locks of the modules whose arbiter this node is, by module name. */
+    public Path arbiter() {
+        return var.resolve("arbiter");
+    }
+
     /** The log of commands on this node. */
     public Path nodeLog() {
         return var.resolve("log.db");

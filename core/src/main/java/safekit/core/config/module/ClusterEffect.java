@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.config.Finding;
 import safekit.core.config.cluster.ClusterChange;
 import safekit.core.config.cluster.ClusterConfig;
+import safekit.core.config.module.network.Arbiter;
 import safekit.core.config.module.network.Heart;
 import safekit.core.config.module.service.Mode;
 
@@ -51,7 +52,7 @@ public record ClusterEffect(Kind kind, String why) {
         Set<String> known = before == null ? Set.of() : Set.copyOf(errors(config, before));
         for (String error : errors(config, after)) {
             if (!known.contains(error)) {
-                return new ClusterEffect(Kind.STOPS, error);
+                return new ClusterEffect(Kind.STOPS, error + arbiterAdvice(config, after));
             }
         }
         Heart heart = config.heart();
@@ -68,6 +69,14 @@ public record ClusterEffect(Kind kind, String why) {
         return before == null
                 ? NONE
                 : moved(ClusterChange.of(before.cluster(), after.cluster()), pair, reached);
+    }
+
+    private static String arbiterAdvice(ModuleConfig config, ModuleContext after) {
+        Heart heart = config.heart();
+        Arbiter arbiter = heart == null ? null : heart.arbiter();
+        return arbiter == null || after.cluster().nodes().contains(arbiter.node())
+                ? ""
+                : "; remove it with safekit arbiter remove -m " + after.moduleName();
     }
 
     /**

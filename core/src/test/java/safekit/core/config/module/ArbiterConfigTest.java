@@ -89,7 +89,7 @@ class ArbiterConfigTest {
                 ClusterEffect.of(
                         config(NODE3), context(CLUSTER), renamed, List.of("node1", "node2"));
         assertThat(effect.kind()).isEqualTo(ClusterEffect.Kind.STOPS);
-        assertThat(effect.why()).contains("the arbiter 'node3'");
+        assertThat(effect.why()).contains("the arbiter 'node3'", "safekit arbiter remove -m app");
     }
 
     @Test

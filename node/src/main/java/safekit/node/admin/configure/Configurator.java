@@ -1,6 +1,7 @@
 package safekit.node.admin.configure;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.core.compare.Difference;
 import safekit.core.config.module.ModuleConfig;
+import safekit.core.protection.Protection;
 import safekit.node.address.VirtualAddresses;
 import safekit.node.admin.install.Configuration;
 import safekit.node.admin.install.FreedDirectories;
@@ -20,6 +22,7 @@ import safekit.node.cluster.Cluster;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Reporter;
 import safekit.node.setup.KeptPair;
+import safekit.node.store.ResourceStore;
 import safekit.node.store.UserSetting;
 
 /**
@@ -153,6 +156,10 @@ public final class Configurator {
                 name, cluster, request.environment(), Configuration.User.NOBODY, reporter);
         history.keep(module, request.author());
         VirtualAddresses.removeAll(module, previous);
+        if (ProtectionCheck.arbiter(previous) != null
+                && ProtectionCheck.arbiter(modules.active(name)) == null) {
+            removeArbiterResources(module);
+        }
         UserSetting.reset(module);
         supervisor.settings().bootConfigured(module);
         List<Path> after = FreedDirectories.of(modules.active(name));
@@ -165,6 +172,16 @@ public final class Configurator {
             FreedDirectories.mark(module, keepsSome ? added : List.of());
         } finally {
             supervisor.configurationChanged(name, true);
+        }
+    }
+
+    /** A stopped module would show the values of its last run. */
+    private static void removeArbiterResources(ModuleHome module) {
+        if (Files.exists(module.resources())) {
+            try (var store = new ResourceStore(module.resources())) {
+                store.remove(Protection.ARBITER_STATE);
+                store.remove(Protection.ARBITER_LOCK);
+            }
         }
     }
 

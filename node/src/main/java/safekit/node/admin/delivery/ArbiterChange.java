@@ -24,6 +24,7 @@ import safekit.core.config.module.network.Arbiter;
 import safekit.core.config.module.network.ArbiterText;
 import safekit.core.config.module.network.Heart;
 import safekit.core.config.xml.XmlBytes;
+import safekit.core.protection.Protection;
 import safekit.node.admin.configure.ProtectionCheck;
 import safekit.node.admin.configure.Services;
 import safekit.node.admin.install.Delivery;
@@ -214,7 +215,10 @@ public final class ArbiterChange {
         try {
             var _ = delivery.deliverToAll(mirror.pair(), mirror.name(), call);
         } catch (IOException | CommandFailed failed) {
-            DurableFile.rewrite(file, original);
+            // A delivery from the other node may have applied its own file in the meantime.
+            if (new Delivery(services.modules(), mirror.home()).isEdited()) {
+                DurableFile.rewrite(file, original);
+            }
             throw failed;
         }
     }
@@ -252,7 +256,7 @@ public final class ArbiterChange {
         }
         try {
             return ResourceStore.current(module.resources()).stream()
-                    .filter(each -> each.name().equals("arbiter.lock"))
+                    .filter(each -> each.name().equals(Protection.ARBITER_LOCK))
                     .anyMatch(
                             each ->
                                     each.dateMicros() >= sinceMicros

@@ -70,14 +70,18 @@ public final class ModuleDelivery {
 
     /** All nodes of the cluster except the module's arbiter, which is what {@code "*"} means. */
     public List<String> allNodes(String module, Call call) throws IOException, CommandFailed {
-        ModuleHome files = new Modules(home).required(module);
         var nodes = new ArrayList<>(cluster.required().config().nodes());
-        Arbiter arbiter =
-                ProtectionCheck.arbiter(Configuration.readable(files, call.environment()));
+        Arbiter arbiter = editedArbiter(module, call);
         if (arbiter != null && nodes.size() > 2) {
             nodes.remove(arbiter.node());
         }
         return nodes;
+    }
+
+    private @Nullable Arbiter editedArbiter(String module, Call call)
+            throws IOException, CommandFailed {
+        ModuleHome files = new Modules(home).required(module);
+        return ProtectionCheck.arbiter(Configuration.readable(files, call.environment()));
     }
 
     /** Like {@link #deliver}, but fails unless every node answers. */
@@ -104,6 +108,10 @@ public final class ModuleDelivery {
                                         .formatted(nodes.get(0), nodes.get(1), module));
             }
             List<String> reached = run.connect(maySkip);
+            if (editedArbiter(module, call) != null) {
+                // An older node would only report an unknown element.
+                new ProtectionCheck(home, cluster.required()).requireSupport(reached);
+            }
             requireAccepted(Distribution.run(reached, sessions.ownNode(), run), module, call);
             List<String> offline = nodes.stream().filter(node -> !reached.contains(node)).toList();
             call.step(

@@ -83,6 +83,11 @@ public final class Modules {
 
     private CommandFailed notInstalled(String name) throws IOException {
         String message = "the module %s is not installed".formatted(name);
+        if (Files.exists(home.arbiter().resolve(name))) {
+            return new CommandFailed(Problem.Code.NOT_FOUND, message)
+                    .because("this node only stores its arbiter lock")
+                    .advise("run this command on a node of the mirror");
+        }
         Collection<String> known = installed().keySet();
         if (known.isEmpty()) {
             return new CommandFailed(Problem.Code.NOT_FOUND, message)

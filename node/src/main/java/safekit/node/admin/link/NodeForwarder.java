@@ -11,6 +11,7 @@ import safekit.api.Common;
 import safekit.api.Operation;
 import safekit.api.Problem.Code;
 import safekit.api.Role;
+import safekit.api.catalog.ArbiterOperations;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.network.Arbiter;
 import safekit.core.config.module.network.Heart;
@@ -27,6 +28,10 @@ public record NodeForwarder(Home home, ClusterCommands clusters, Answer.Handler 
         implements Forwarder {
     /** Released versions print a banner before each node's JSON for these. */
     private static final Set<String> JSON_WITH_BANNERS = Set.of("status", "healthcheck");
+
+    /** Run on two nodes at once, these would refuse each other's delivery. */
+    private static final Set<String> CHANGE_BOTH_NODES =
+            Set.of(ArbiterOperations.ADD.name(), ArbiterOperations.REMOVE.name());
 
     /** Whether a web request is for one named node, and gets its JSON without a wrapper. */
     public static boolean wantsPlainAnswer(Arguments<?> arguments) {
@@ -48,6 +53,12 @@ public record NodeForwarder(Home home, ClusterCommands clusters, Answer.Handler 
                             Code.INVALID_ARGUMENT,
                             name + " does not end, so it follows one node only")
                     .advise("%s", "safekit -H %s %s".formatted(nodes.getFirst(), name));
+        }
+        if (CHANGE_BOTH_NODES.contains(name) && nodes.size() > 1) {
+            throw new CommandFailed(
+                            Code.INVALID_ARGUMENT,
+                            name + " changes both nodes of the mirror by itself")
+                    .advise("run it on one of them, without -H");
         }
         boolean json = call.get(Common.OUTPUT).equals("json") && !JSON_WITH_BANNERS.contains(name);
         Role role = call.caller().role();

@@ -57,7 +57,7 @@ record ClusterEffects(Home home, Modules modules, List<String> running, @Nullabl
         }
         return (running.contains(name)
                         ? "the module %s is running and cannot be in this cluster: %s"
-                        : "the module %s cannot start in this cluster: %s")
+                        : "the module %s cannot work in this cluster: %s")
                 .formatted(name, effect.why());
     }
 

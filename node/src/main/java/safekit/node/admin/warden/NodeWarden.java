@@ -25,6 +25,7 @@ import safekit.node.admin.volume.Volumes;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.setup.ModuleSetup;
+import safekit.node.setup.NotYet;
 import safekit.node.store.Dates;
 import safekit.node.store.ModuleLog;
 import safekit.node.store.ResourceStore;
@@ -84,6 +85,13 @@ public final class NodeWarden implements StandIn, Cleaner {
                             deadIncarnation,
                             anchorHolds.test(setup),
                             before.reservedNanos()));
+        } catch (NotYet expected) {
+            // In a cluster of three nodes, a new mirror learns its peer after its configuration.
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0} cannot report its state to a peer yet: {1}",
+                    module,
+                    expected.getMessage());
         } catch (IOException e) {
             LOG.log(System.Logger.Level.ERROR, "nobody stands in for {0}: {1}", module, e);
         }
