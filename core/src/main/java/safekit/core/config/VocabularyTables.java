@@ -35,6 +35,10 @@ final class VocabularyTables {
             safe/service/heart/arbiter|||yes|a third node that decides which node may continue alone, which prevents split brain. `safekit arbiter add` writes this element. It cannot be combined with `syncdelta`, or with a failover rule that sets `rfs.uptodate`
             safe/service/heart/arbiter@node|text|required|yes|a node in cluster.xml that does not run the module, and has a lan in common with each node that does
             safe/service/heart/arbiter@timeout|time in ms|2000ms|yes|the primary asks the arbiter after this time without a heartbeat, and the secondary after twice this time. At least 500ms, and at most a third of the heartbeat timeout
+            safe/service/heart/watchdog|||yes|resets a node that cannot stop its application
+            safe/service/heart/watchdog@device|the path of a watchdog device|/dev/watchdog|yes|path of the device. Its name must be `watchdog`, with or without a number
+            safe/service/heart/watchdog@mode|`reset`, `log`|reset|yes|`log` only reports that the node would have been reset
+            safe/service/heart/watchdog@timeout|time in s|60s|yes|how long the application may take to stop after the node has lost its role. The device's own timeout is added to this
             safe/service/farm|||no|failure detection between the nodes; addresses.md describes the effect on clients
             safe/service/farm@mlost_count|1 to 1000000|20|no|number of missed pulses after which the leader is considered failed
             safe/service/farm@port|1 to 65535|4800 + 3*n*|no|UDP port

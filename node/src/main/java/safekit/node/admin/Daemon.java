@@ -61,6 +61,7 @@ import safekit.node.admin.topology.Topology;
 import safekit.node.admin.warden.Cleaner;
 import safekit.node.admin.warden.Records;
 import safekit.node.admin.warden.StandIn;
+import safekit.node.admin.watchdog.Watchdogs;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterFiles;
@@ -113,6 +114,7 @@ final class Daemon implements AutoCloseable {
     private final BootMark bootMark;
     private final BootStarts bootStarts;
     private final VolumeWatch volumes;
+    private final Watchdogs watchdogs;
     private final ScheduledExecutorService later =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("boot").daemon().factory());
@@ -219,6 +221,7 @@ final class Daemon implements AutoCloseable {
         this.web = new WebParts(services, members, handlers, dispatcher, events.bus());
         this.snmp = new SnmpExport(home, events.bus(), supervisor.settings().sight(), dispatcher);
         this.notifications = new Notifications(home, cluster, web.entries());
+        this.watchdogs = new Watchdogs(home, modules, supervisor::wanted, problems);
         register(services, parts.records());
     }
 
@@ -256,6 +259,7 @@ final class Daemon implements AutoCloseable {
         boolean boot = bootMark.isNewBoot();
         supervisor.adopt(boot);
         adopted = true;
+        watchdogs.start();
         events.start();
         publish();
         bootStarts.note(boot, bootMark.exists());
@@ -325,6 +329,7 @@ final class Daemon implements AutoCloseable {
      * starts them again.
      */
     public void shutdown(Consumer<String> sink) {
+        watchdogs.close();
         later.shutdownNow();
         supervisor.close();
         bootStarts.noteRunning();
@@ -445,6 +450,7 @@ final class Daemon implements AutoCloseable {
 
     @Override
     public void close() {
+        watchdogs.close();
         later.shutdownNow();
         notifications.close();
         web.close();

@@ -235,6 +235,10 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
                 parts.windows().cutOff();
                 dropAddresses();
             }
+            case Effect.Acknowledge(var rule) when rule == Effect.AckRule.NOTHING -> {
+                means.replication().execute(effect);
+                parts.scripts().roleLost();
+            }
             case Effect.Reply(long token, String error) -> orders.reply(token, error);
             case Effect.Log(var line) -> parts.journal().write(line.in(parts.home().name()));
             case Effect.SetResource(String name, String value, String by) ->

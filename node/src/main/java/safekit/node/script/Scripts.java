@@ -49,6 +49,7 @@ public final class Scripts {
     private final ModuleHome home;
     private final Consumer<LogLine> log;
     private final LeftScript noted;
+    private final ApplicationMark application;
     private final ScriptServices services;
     private final Set<Family> failedStarts = new ConcurrentSkipListSet<>();
     private volatile Means means;
@@ -65,6 +66,7 @@ public final class Scripts {
         this.log = log;
         means = new Means(user, environment(home, user));
         noted = LeftScript.of(home);
+        application = new ApplicationMark(home);
         services =
                 new ScriptServices(
                         home.userVar(),
@@ -120,7 +122,19 @@ public final class Scripts {
         return run(call, (_, user) -> user.forceStopTimeout());
     }
 
+    /** Tells the watchdog that this node has lost its role. Returns at once. */
+    public void roleLost() {
+        application.orphanInBackground();
+    }
+
     private boolean run(ScriptCall call, BiFunction<ScriptCall, User, Duration> limits) {
+        application.before(call);
+        boolean succeeded = execute(call, limits);
+        application.after(call, succeeded);
+        return succeeded;
+    }
+
+    private boolean execute(ScriptCall call, BiFunction<ScriptCall, User, Duration> limits) {
         Path file = find(home.userBin(), call.name());
         Means now = means;
         User user = now.user();

@@ -48,7 +48,7 @@ class ManualTest {
             <service mode="MODE">
             <heart><heartbeat name="lan1"/>
               <heartbeat><server addr="10.0.0.1"/></heartbeat>
-              <arbiter node="node3"/></heart>
+              <arbiter node="node3"/><watchdog/></heart>
             <farm><lan name="lan1"/><lan><node name="node1" addr="10.0.0.1"/></lan></farm>
             <vip>
               <interface_list><interface>

@@ -140,7 +140,7 @@ public final class Supervisor implements AutoCloseable {
     }
 
     /** The modules that run or restart and that nobody has ordered to stop. */
-    synchronized List<String> wanted() {
+    public synchronized List<String> wanted() {
         return running().stream()
                 .filter(
                         name -> {

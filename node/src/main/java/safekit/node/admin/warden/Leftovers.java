@@ -17,6 +17,7 @@ import safekit.linux.mount.Fence;
 import safekit.node.address.VirtualAddresses;
 import safekit.node.farm.FarmTraffic;
 import safekit.node.home.ModuleHome;
+import safekit.node.script.ApplicationMark;
 import safekit.node.script.LeftScript;
 import safekit.node.script.Scripts;
 import safekit.node.store.ModuleLog;
@@ -37,6 +38,7 @@ public final class Leftovers {
      */
     public static List<String> cutOff(ModuleHome home, ModuleConfig config, ModuleLog log) {
         var problems = new ArrayList<String>();
+        new ApplicationMark(home).orphanInBackground();
         attempt(problems, "kill the running scripts", () -> LeftScript.killAll(home));
         for (Path directory : directories(config)) {
             attempt(problems, "abort " + directory, () -> FuseMount.abort(directory));
@@ -62,6 +64,7 @@ public final class Leftovers {
             ModuleHome home, ModuleConfig config, ModuleLog log, boolean fenced) {
         var problems = new ArrayList<>(cutOff(home, config, log));
         attempt(problems, "end the running scripts", () -> LeftScript.endAll(home));
+        new ApplicationMark(home).orphan(); // Before a stop script can fail.
         stopScripts(home, config, log);
         for (Path directory : directories(config)) {
             attempt(

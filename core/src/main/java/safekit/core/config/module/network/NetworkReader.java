@@ -40,8 +40,10 @@ public final class NetworkReader {
             heartbeats.add(heartbeat(heartbeat, pulse, timeout));
         }
         Arbiter arbiter = arbiter(reader.child("arbiter"));
+        Watchdog watchdog = Watchdog.read(reader.child("watchdog"), findings);
         reader.finish();
-        return new Heart(port, pulse, timeout, permanentArp, heartbeats, arbiter, reader.source());
+        return new Heart(
+                port, pulse, timeout, permanentArp, heartbeats, arbiter, watchdog, reader.source());
     }
 
     private @Nullable Arbiter arbiter(@Nullable XmlElement element) {
