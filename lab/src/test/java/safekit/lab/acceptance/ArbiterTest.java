@@ -60,7 +60,7 @@ class ArbiterTest extends WithArbiter {
 
             Outcome removal = pair.reconfigure(primary, UNPROTECTED);
             assertThat(removal.succeeded()).as(removal.toString()).isFalse();
-            assertThat(removal.toString()).contains("protection against split brain");
+            assertThat(removal.toString()).contains("only while both of its nodes are reachable");
 
             arbiter.host().resume();
             primary.becomes("ALONE Ready");
