@@ -12,6 +12,7 @@ import safekit.core.config.module.address.Group;
 import safekit.core.config.module.address.VirtualIp;
 import safekit.core.config.module.network.Arbiter;
 import safekit.core.config.module.network.Farm;
+import safekit.core.config.module.network.Fencing;
 import safekit.core.config.module.network.Heart;
 import safekit.core.config.module.replication.Rfs;
 
@@ -61,6 +62,9 @@ public final class SharedSettings {
                 String timeout = DurationUnit.MILLISECOND.format(arbiter.timeout());
                 settings.put(ARBITER, arbiter.node() + " with timeout " + timeout);
             }
+            if (heart.fencing() != null) {
+                settings.put("fencing settings", fencing(heart.fencing()));
+            }
         }
         if (config.replication().commit() == Rfs.Commit.SYNC) {
             settings.put(COMMIT, Rfs.Commit.SYNC.word());
@@ -93,6 +97,26 @@ public final class SharedSettings {
                         .sorted()
                         .collect(Collectors.joining(", "));
         return port(heart.configuredPort()) + each;
+    }
+
+    /** The parameters are compared by a checksum, because they name hosts and accounts. */
+    private static String fencing(Fencing fencing) {
+        var devices = new TreeMap<String, String>();
+        for (Fencing.Device device : fencing.devices()) {
+            var values = new TreeMap<String, List<String>>();
+            device.parameters()
+                    .forEach(each -> values.put(each.name(), List.of(each.value(), each.file())));
+            devices.put(
+                    device.node(),
+                    "%s by %s (%08x)"
+                            .formatted(
+                                    device.node(), device.agent(), values.toString().hashCode()));
+        }
+        return "delay %s timeout %s: %s"
+                .formatted(
+                        DurationUnit.SECOND.format(fencing.delay()),
+                        DurationUnit.SECOND.format(fencing.timeout()),
+                        String.join(", ", devices.values()));
     }
 
     private static String port(int configured) {

@@ -35,6 +35,16 @@ final class VocabularyTables {
             safe/service/heart/arbiter|||yes|a third node that decides which node may continue alone, which prevents split brain. `safekit arbiter add` writes this element. It cannot be combined with `syncdelta`, or with a failover rule that sets `rfs.uptodate`
             safe/service/heart/arbiter@node|text|required|yes|a node in cluster.xml that does not run the module, and has a lan in common with each node that does
             safe/service/heart/arbiter@timeout|time in ms|2000ms|yes|the primary asks the arbiter after this time without a heartbeat, and the secondary after twice this time. At least 500ms, and at most a third of the heartbeat timeout
+            safe/service/heart/fencing|||yes|a node powers off the other one before it continues without it: see Fencing. Cannot be combined with an arbiter
+            safe/service/heart/fencing@delay|time in s|15s|yes|how much longer than the primary the secondary waits before it fences. Must be longer than a power-off takes
+            safe/service/heart/fencing@timeout|time in s|60s|yes|a fence agent that runs longer is killed and has failed
+            safe/service/heart/fencing/device|||yes|one for each of the two nodes
+            safe/service/heart/fencing/device@agent|the name of a fence agent|required|yes|a program in `/usr/sbin` or `/usr/local/sbin`, such as `fence_ipmilan`
+            safe/service/heart/fencing/device@node|text|required|yes|the node that this device powers off
+            safe/service/heart/fencing/device/param|||yes|a parameter of the agent, with either `value` or `file`
+            safe/service/heart/fencing/device/param@file|an absolute path||yes|a file that contains the value and that only root can read
+            safe/service/heart/fencing/device/param@name|a parameter of the agent|required|yes|see "STDIN PARAMETERS" in the agent's manual page
+            safe/service/heart/fencing/device/param@value|text||yes|not allowed for passwords and tokens
             safe/service/heart/watchdog|||yes|resets a node that cannot stop its application
             safe/service/heart/watchdog@device|the path of a watchdog device|/dev/watchdog|yes|path of the device. Its name must be `watchdog`, with or without a number
             safe/service/heart/watchdog@mode|`reset`, `log`|reset|yes|`log` only reports that the node would have been reset

@@ -48,7 +48,9 @@ class ManualTest {
             <service mode="MODE">
             <heart><heartbeat name="lan1"/>
               <heartbeat><server addr="10.0.0.1"/></heartbeat>
-              <arbiter node="node3"/><watchdog/></heart>
+              <arbiter node="node3"/>
+              <fencing><device node="node1" agent="fence_dummy"><param name="p"/></device></fencing>
+              <watchdog/></heart>
             <farm><lan name="lan1"/><lan><node name="node1" addr="10.0.0.1"/></lan></farm>
             <vip>
               <interface_list><interface>

@@ -16,6 +16,7 @@ public record Heart(
         boolean permanentArp,
         List<Heartbeat> heartbeats,
         @Nullable Arbiter arbiter,
+        @Nullable Fencing fencing,
         @Nullable Watchdog watchdog,
         Source source) {
     public Heart {

@@ -40,10 +40,12 @@ public final class NetworkReader {
             heartbeats.add(heartbeat(heartbeat, pulse, timeout));
         }
         Arbiter arbiter = arbiter(reader.child("arbiter"));
+        XmlElement devices = reader.child("fencing");
+        Fencing fencing = devices == null ? null : FencingXml.read(devices, findings);
         Watchdog watchdog = Watchdog.read(reader.child("watchdog"), findings);
         reader.finish();
         return new Heart(
-                port, pulse, timeout, permanentArp, heartbeats, arbiter, watchdog, reader.source());
+                port, pulse, timeout, permanentArp, heartbeats, arbiter, fencing, watchdog, reader.source());
     }
 
     private @Nullable Arbiter arbiter(@Nullable XmlElement element) {

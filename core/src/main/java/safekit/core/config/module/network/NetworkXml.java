@@ -34,6 +34,9 @@ public final class NetworkXml {
                             .set("timeout", DurationUnit.MILLISECOND.format(arbiter.timeout()))
                             .build());
         }
+        if (heart.fencing() != null) {
+            builder.add(FencingXml.write(heart.fencing()));
+        }
         if (heart.watchdog() != null) {
             builder.add(heart.watchdog().toXml());
         }

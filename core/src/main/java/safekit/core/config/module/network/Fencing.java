@@ -1,0 +1,40 @@
+package safekit.core.config.module.network;
+
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import safekit.core.config.xml.Source;
+
+/**
+ * {@code <fencing>}: how each node of a mirror is powered off by the other one.
+ *
+ * @param delay how much longer than the primary the secondary waits before it fences
+ * @param timeout how long a fence agent may run
+ */
+public record Fencing(Duration delay, Duration timeout, List<Device> devices, Source source) {
+    /** The resource that says whether this node can reach its peer's fence device. */
+    public static final String STATE = "fencing.state";
+
+    public Fencing {
+        devices = List.copyOf(devices);
+    }
+
+    /** {@code <device>}: the fence agent that powers {@code node} off, and its parameters. */
+    public record Device(String node, String agent, List<Parameter> parameters, Source source) {
+        public Device {
+            parameters = List.copyOf(parameters);
+        }
+    }
+
+    /**
+     * {@code <param>}: either {@code value} or {@code file} is empty.
+     *
+     * @param file holds the value, which is a secret
+     */
+    public record Parameter(String name, String value, String file, Source source) {}
+
+    /** The device that powers this node off, or null. */
+    public @Nullable Device device(String node) {
+        return devices.stream().filter(each -> each.node().equals(node)).findFirst().orElse(null);
+    }
+}
