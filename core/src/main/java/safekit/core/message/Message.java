@@ -186,6 +186,9 @@ public enum Message {
     ARBITER_UNREACHABLE(970, E, "heart", "The arbiter <node> cannot be reached: <reason>"),
     FENCING_BEGUN(963, C, "heart", "Fencing <node>: no heartbeat"),
     FENCING_DONE(964, C, "heart", "Fencing of <node> succeeded: it is powered off"),
+    FENCING_CANCELLED(973, C, "heart", "Fencing of <node> is cancelled"),
+    FENCE_DEVICE_DOWN(974, E, "heart", "The fence device of <node> does not work: <reason>"),
+    FENCE_DEVICE_UP(975, E, "heart", "The fence device of <node> works again"),
     MAY_NOT_SERVE_ALONE(965, C, "heart", "This node may not serve without <node>: <reason>"),
     PEER_MAY_SERVE(
             966,

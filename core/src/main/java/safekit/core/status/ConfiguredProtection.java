@@ -25,6 +25,9 @@ public record ConfiguredProtection(Kind kind, String arbiter, String witness) {
         if (arbiter != null) {
             return new ConfiguredProtection(Kind.ARBITER, arbiter.node(), witness);
         }
+        if (config.fencing() != null) {
+            return new ConfiguredProtection(Kind.FENCING, "", witness);
+        }
         return new ConfiguredProtection(witness.isEmpty() ? Kind.NONE : Kind.WITNESS, "", witness);
     }
 }

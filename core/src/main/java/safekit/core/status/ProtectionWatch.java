@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
+import safekit.core.config.module.network.Fencing;
 import safekit.core.failover.Resources;
 import safekit.core.protection.Protection;
 import safekit.core.status.ProtectionState.Kind;
@@ -44,7 +45,7 @@ public final class ProtectionWatch {
         String state =
                 switch (kind) {
                     case ARBITER -> resources.apply(Protection.ARBITER_STATE);
-                    case FENCING -> resources.apply("fencing.state");
+                    case FENCING -> resources.apply(Fencing.STATE);
                     case NONE, WITNESS -> "";
                 };
         String witness =

@@ -19,7 +19,7 @@ public final class SecretPatterns {
     private static final String VALUE =
             "(?<value>(?:" + QUOTED + "|\\\\.|[^\\s\"'“„«\\\\]++)++|[\"'“„«].*+)";
 
-    private static final Pattern SECRET_NAME = compile(WORD + "|key$");
+    private static final Pattern SECRET_NAME = compile(WORD + "|key$|^community$|^hexadecimal.kg$");
     private static final Pattern LOCATION = compile("(file|path|dir|url|stdin)$");
 
     /** A line without any of these matches no rule. That check is much faster than the rules. */
@@ -71,7 +71,7 @@ public final class SecretPatterns {
                                     + "|SCRAM-SHA-256\\$)[\\w./$=+,:]{20,}+|\\bsk_[\\w-]{20,}+)"));
 
     private static final Pattern ELEMENT =
-            compile("<(?:var|macro)\\s(?:[^>\"']++|\"[^\"]*+\"|'[^']*+')*+");
+            compile("<(?:var|macro|param)\\s(?:[^>\"']++|\"[^\"]*+\"|'[^']*+')*+");
     private static final Pattern ATTRIBUTE =
             Pattern.compile("(\\w++)\\s*+=\\s*+(\"[^\"]*+\"|'[^']*+'|[“„«][^”“»]*+[”“»])");
 
@@ -82,7 +82,7 @@ public final class SecretPatterns {
     /** The place of a value in a text, without its quotes. */
     record Span(int start, int end) {}
 
-    /** A {@code <var>} or {@code <macro>} element. */
+    /** A {@code <var>}, {@code <macro>} or {@code <param>} element. */
     record Variable(String name, Span value) {}
 
     private SecretPatterns() {}

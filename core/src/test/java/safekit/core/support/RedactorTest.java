@@ -20,6 +20,8 @@ class RedactorTest {
                 "<var name=\"DB_PASSWORD\" value=\"@@\"/>",
                 "<var value='@@'\r\n     name = 'ApiKey' />",
                 "<!-- <macro name=\"MOT_DE_PASSE\" value=\"@@\"/> -->",
+                "<param name=\"password\" value=\"@@\"/>",
+                "<param name=\"community\" value=\"@@\"/>",
                 "<var name=“TOKEN” value=“@@”/>",
                 "<var name=\"URL\" value=\"postgres://app:@@@db/app\"/>",
                 "Define bindpwd \"@@\"\r\n",

@@ -72,6 +72,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
     private final DiskWatch disk;
     private final StoredRivalKey rivalKey;
     private final ArbiterLink arbiter;
+    private final FencingLink fencing;
     private @Nullable Heartbeats heartbeats;
     private @Nullable RefusedTraffic refused;
     private Witnesses witnesses;
@@ -105,6 +106,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
         figures = new StreamFigures(parts.board(), means.replication()::figures);
         copy = new CopyResources(parts.board(), means.replication()::progress);
         arbiter = new ArbiterLink(parts, loop);
+        fencing = new FencingLink(parts, loop);
         failovers = new FailoverFigures(parts.board());
         disk =
                 new DiskWatch(
@@ -118,6 +120,10 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
 
     ArbiterLink arbiter() {
         return arbiter;
+    }
+
+    FencingLink fencing() {
+        return fencing;
     }
 
     StoredRivalKey rivalKey() {
@@ -188,6 +194,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
         for (Effect effect : step.effects()) {
             execute(effect);
         }
+        fencing.review(state);
         failovers.observe(before, state, System.nanoTime());
         rivalKey.inSessionWith(state.sessionPeer());
         parts.windows().show();
@@ -219,6 +226,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
             }
             case Effect.TellRival(var beat) -> Objects.requireNonNull(heartbeats).tellRival(beat);
             case Effect.TellArbiter(var request) -> arbiter.tell(request);
+            case Effect.FencePeer(long token) -> fencing.fence(token, state);
             case Effect.TestWitness(long token) ->
                     witnesses.ask(
                             reached ->

@@ -70,11 +70,13 @@ final class MirrorLinks implements ClusterMove.Module {
         }
         parts.showEncryption(setup.key() != null);
         edge.arbiter().use(setup);
+        edge.fencing().use(setup);
     }
 
     void close() {
         heartbeats.close();
         edge.arbiter().close();
+        edge.fencing().close();
     }
 
     /** The silence after which the peer counts as lost. */
@@ -124,6 +126,7 @@ final class MirrorLinks implements ClusterMove.Module {
         heartbeats = heartbeats.move(next.identity(), next.key(), next.routes());
         edge.connect(heartbeats);
         edge.arbiter().use(next);
+        edge.fencing().use(next);
         loop.pulse(next.settings().pulseNanos());
         loop.raise(now -> new Event.HeartSet(now, next.settings().hearing()));
         loop.raise(now -> new Event.NamesSet(now, next.nodeName(), next.peerName()));
@@ -171,6 +174,9 @@ final class MirrorLinks implements ClusterMove.Module {
                 } else if (!isSame(next)) {
                     stream.make();
                     speak(next);
+                } else {
+                    // A wrong fence device can be corrected even while the node waits for it.
+                    edge.fencing().use(next);
                 }
             }
         };

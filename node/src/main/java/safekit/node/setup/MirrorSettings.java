@@ -5,6 +5,7 @@ import java.util.List;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.module.network.Arbiter;
+import safekit.core.config.module.network.Fencing;
 import safekit.core.config.module.network.Heart;
 import safekit.core.config.module.network.Heartbeat;
 import safekit.core.config.module.replication.Rfs;
@@ -46,6 +47,10 @@ final class MirrorSettings {
     }
 
     private static Protection protection(Heart heart) {
+        Fencing fencing = heart.fencing();
+        if (fencing != null) {
+            return Protection.fencing(fencing.delay().toNanos());
+        }
         Arbiter arbiter = heart.arbiter();
         return arbiter == null ? Protection.NONE : Protection.arbiter(arbiter.timeout().toNanos());
     }

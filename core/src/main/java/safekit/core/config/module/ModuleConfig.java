@@ -10,6 +10,7 @@ import safekit.core.config.module.application.User;
 import safekit.core.config.module.application.VirtualHost;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.module.network.Farm;
+import safekit.core.config.module.network.Fencing;
 import safekit.core.config.module.network.Heart;
 import safekit.core.config.module.network.Heartbeat;
 import safekit.core.config.module.network.LanReference;
@@ -81,6 +82,11 @@ public record ModuleConfig(
         return rfs == null
                 && heart != null
                 && heart.heartbeats().stream().anyMatch(Heartbeat::isFlow);
+    }
+
+    /** The {@code <fencing>} of a mirror, if it has one. */
+    public @Nullable Fencing fencing() {
+        return heart == null ? null : heart.fencing();
     }
 
     /** The virtual addresses; empty without {@code <vip>}. */

@@ -67,7 +67,7 @@ public final class Configurator {
     }
 
     /**
-     * Fails if the other nodes cannot use the arbiter of this configuration.
+     * Fails if the other nodes cannot use the arbiter or the fencing of this configuration.
      *
      * @param nodes the nodes of the mirror, if the command names them
      */

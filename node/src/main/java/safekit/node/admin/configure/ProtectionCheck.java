@@ -9,6 +9,7 @@ import safekit.core.config.module.ArbiterRules;
 import safekit.core.config.module.MirrorPair;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.network.Arbiter;
+import safekit.core.config.module.network.Fencing;
 import safekit.core.config.module.network.Heart;
 import safekit.node.admin.link.ProtectionSupport;
 import safekit.node.cluster.Cluster;
@@ -17,12 +18,13 @@ import safekit.node.local.Reporter;
 import safekit.node.setup.KeptPair;
 
 /**
- * Checks a mirror's arbiter against the other nodes before a configuration is applied. An older
- * release would ignore the element, and a node that misses a change of the arbiter could become
- * primary without asking the new one.
+ * Checks a mirror's arbiter or fencing against the other nodes before a configuration is applied.
+ * An older release would ignore the element, and a node that misses a change of the arbiter could
+ * become primary without asking the new one.
  */
 public record ProtectionCheck(Home home, Cluster cluster) {
     private static final String ARBITER = "an arbiter";
+    private static final String FENCING = "fencing";
 
     /** The arbiter of a configuration, if it has one. */
     public static @Nullable Arbiter arbiter(@Nullable ModuleConfig config) {
@@ -52,6 +54,18 @@ public record ProtectionCheck(Home home, Cluster cluster) {
         }
     }
 
+    /** The same for the arbiter or the fencing of this configuration, if it has either. */
+    public void requireSupport(List<String> nodes, @Nullable ModuleConfig config)
+            throws CommandFailed {
+        if (arbiter(config) != null) {
+            requireSupport(nodes);
+        } else if (config != null && config.fencing() != null) {
+            for (String node : others(nodes)) {
+                ProtectionSupport.require(home, cluster, node, FENCING);
+            }
+        }
+    }
+
     /**
      * @param active null if the module is not configured yet
      * @param named the nodes of the mirror, if the command names them
@@ -63,6 +77,10 @@ public record ProtectionCheck(Home home, Cluster cluster) {
             List<String> named,
             Reporter reporter)
             throws IOException, CommandFailed {
+        Fencing fencing = next.fencing();
+        if (fencing != null) {
+            checkFencing(module, active != null && active.fencing() == null, fencing, reporter);
+        }
         Heart heart = next.heart();
         Arbiter arbiter = arbiter(next);
         boolean changes = active != null && !node(arbiter(active)).equals(node(arbiter));
@@ -84,6 +102,37 @@ public record ProtectionCheck(Home home, Cluster cluster) {
             String unreachable = probe(peer, arbiter == null ? null : ARBITER);
             if (unreachable != null && changes) {
                 throw needsBothNodes(module, unreachable);
+            }
+        }
+    }
+
+    /** Only adding needs both nodes: a device must be correctable while the peer is down. */
+    private void checkFencing(String module, boolean adds, Fencing fencing, Reporter reporter)
+            throws CommandFailed {
+        if (cluster.key().bytes() == null) {
+            throw new CommandFailed(Code.CONFLICT, "fencing needs a cluster key")
+                    .because("without it, this node cannot check that its peer supports fencing")
+                    .advise("create one with %s", "safekit cluster genkey");
+        }
+        List<String> named = fencing.devices().stream().map(Fencing.Device::node).toList();
+        // The validation of the file reports a name that is not in the cluster.
+        for (String peer :
+                others(named).stream().filter(cluster.config().nodes()::contains).toList()) {
+            String unreachable = probe(peer, FENCING);
+            if (unreachable != null && adds) {
+                throw new CommandFailed(
+                                Code.UNREACHABLE,
+                                "fencing can be added to %s only while both of its nodes are reachable"
+                                        .formatted(module))
+                        .because(unreachable)
+                        .advise(
+                                "start safeadmin on " + peer + "; %s shows the nodes",
+                                "safekit status");
+            }
+            if (unreachable != null) {
+                reporter.warn(
+                        "Warning: %s. Apply the same <fencing> there before it starts %s."
+                                .formatted(unreachable.replaceFirst("\\.$", ""), module));
             }
         }
     }

@@ -20,6 +20,7 @@ import safekit.api.Common;
 import safekit.api.Problem;
 import safekit.api.catalog.DeliveryOperations;
 import safekit.api.config.ExportedModule;
+import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.network.Arbiter;
 import safekit.core.delivery.Distribution;
 import safekit.core.delivery.Distribution.Step;
@@ -71,17 +72,17 @@ public final class ModuleDelivery {
     /** All nodes of the cluster except the module's arbiter, which is what {@code "*"} means. */
     public List<String> allNodes(String module, Call call) throws IOException, CommandFailed {
         var nodes = new ArrayList<>(cluster.required().config().nodes());
-        Arbiter arbiter = editedArbiter(module, call);
+        Arbiter arbiter = ProtectionCheck.arbiter(edited(module, call));
         if (arbiter != null && nodes.size() > 2) {
             nodes.remove(arbiter.node());
         }
         return nodes;
     }
 
-    private @Nullable Arbiter editedArbiter(String module, Call call)
+    private @Nullable ModuleConfig edited(String module, Call call)
             throws IOException, CommandFailed {
         ModuleHome files = new Modules(home).required(module);
-        return ProtectionCheck.arbiter(Configuration.readable(files, call.environment()));
+        return Configuration.readable(files, call.environment());
     }
 
     /** Like {@link #deliver}, but fails unless every node answers. */
@@ -108,10 +109,9 @@ public final class ModuleDelivery {
                                         .formatted(nodes.get(0), nodes.get(1), module));
             }
             List<String> reached = run.connect(maySkip);
-            if (editedArbiter(module, call) != null) {
-                // An older node would only report an unknown element.
-                new ProtectionCheck(home, cluster.required()).requireSupport(reached);
-            }
+            // An older node would only report an unknown element.
+            new ProtectionCheck(home, cluster.required())
+                    .requireSupport(reached, edited(module, call));
             requireAccepted(Distribution.run(reached, sessions.ownNode(), run), module, call);
             List<String> offline = nodes.stream().filter(node -> !reached.contains(node)).toList();
             call.step(

@@ -27,6 +27,7 @@ import safekit.core.config.module.address.VirtualIp;
 import safekit.core.config.module.application.User;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.module.network.Farm;
+import safekit.core.config.module.network.Fencing;
 import safekit.core.config.xml.XmlBytes;
 import safekit.core.script.Family;
 import safekit.node.cluster.Cluster;
@@ -62,12 +63,13 @@ public record CheckedConfiguration(@Nullable ModuleConfig usable, List<Finding> 
         byte[] content = Files.readAllBytes(module.userconfig());
         Path scripts = module.current().resolve("bin");
         return draft(home, context, file, content, scripts, environment)
-                .withTraffic(file, modules.id(module), module, cluster);
+                .withTraffic(file, modules.id(module), module, cluster)
+                .withFenceDevices(file, cluster.ownNode());
     }
 
     /**
      * Checks a text that need not be saved. It starts no program, so the traffic rules of a farm
-     * are not tried.
+     * are not tried, and fence agents are not asked for their metadata.
      *
      * @param scripts the directory of the module's scripts; null if they are on another node
      */
@@ -110,12 +112,18 @@ public record CheckedConfiguration(@Nullable ModuleConfig usable, List<Finding> 
 
     private CheckedConfiguration withTraffic(
             String file, int id, ModuleHome module, Cluster cluster) {
-        List<Finding> errors =
-                usable == null ? List.of() : traffic(file, usable, id, module, cluster);
-        return errors.isEmpty()
-                ? this
-                : new CheckedConfiguration(
-                        null, Stream.concat(findings.stream(), errors.stream()).toList());
+        return usable == null ? this : with(traffic(file, usable, id, module, cluster));
+    }
+
+    private CheckedConfiguration withFenceDevices(String file, String ownNode) throws IOException {
+        Fencing fencing = usable == null ? null : usable.fencing();
+        return fencing == null ? this : with(FenceDevices.check(file, fencing, ownNode));
+    }
+
+    private CheckedConfiguration with(List<Finding> more) {
+        return new CheckedConfiguration(
+                more.stream().anyMatch(Finding::isError) ? null : usable,
+                Stream.concat(findings.stream(), more.stream()).toList());
     }
 
     /**

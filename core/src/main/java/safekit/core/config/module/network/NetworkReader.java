@@ -45,7 +45,15 @@ public final class NetworkReader {
         Watchdog watchdog = Watchdog.read(reader.child("watchdog"), findings);
         reader.finish();
         return new Heart(
-                port, pulse, timeout, permanentArp, heartbeats, arbiter, fencing, watchdog, reader.source());
+                port,
+                pulse,
+                timeout,
+                permanentArp,
+                heartbeats,
+                arbiter,
+                fencing,
+                watchdog,
+                reader.source());
     }
 
     private @Nullable Arbiter arbiter(@Nullable XmlElement element) {

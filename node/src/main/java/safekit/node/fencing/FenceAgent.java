@@ -1,0 +1,133 @@
+package safekit.node.fencing;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import safekit.core.config.module.network.Fencing;
+import safekit.core.support.AgentOutput;
+
+/**
+ * An installed fence agent. It gets its parameters as {@code name=value} lines on standard input,
+ * never as arguments, and only exit code 0 means success. Interrupting the calling thread kills the
+ * agent.
+ */
+public record FenceAgent(Path program) {
+    private static final List<String> DIRECTORIES = List.of("/usr/local/sbin", "/usr/sbin");
+
+    /** How long a process that the agent has left behind may keep its output open. */
+    private static final Duration OUTPUT_TIMEOUT = Duration.ofSeconds(1);
+
+    private static final int MAX_OUTPUT_BYTES = 1 << 20;
+
+    /** Fails if the agent is not installed. */
+    public static FenceAgent find(String name) throws IOException {
+        for (String directory : DIRECTORIES) {
+            Path program = Path.of(directory, name);
+            if (Files.isRegularFile(program) && Files.isExecutable(program)) {
+                return new FenceAgent(program);
+            }
+        }
+        throw new IOException(
+                "the fence agent %s is not installed in %s"
+                        .formatted(name, String.join(" or ", DIRECTORIES)));
+    }
+
+    /**
+     * Runs an action and returns the agent's standard output, which is not masked.
+     *
+     * @throws IOException if the action has failed. The message contains no secret
+     */
+    public String run(String action, List<Fencing.Parameter> parameters, Duration timeout)
+            throws IOException, InterruptedException {
+        var input = new StringBuilder();
+        var secrets = new ArrayList<String>();
+        for (Fencing.Parameter parameter : parameters) {
+            String value = parameter.value();
+            if (!parameter.file().isEmpty()) {
+                value = SecretFile.read(Path.of(parameter.file()));
+                secrets.add(value);
+            }
+            input.append(parameter.name()).append('=').append(value).append('\n');
+        }
+        input.append("action=").append(action).append('\n');
+        return execute(input.toString(), secrets, timeout);
+    }
+
+    private String execute(String input, List<String> secrets, Duration timeout)
+            throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        // timeout(1) kills the agent's whole process group, even if this process has died.
+        String seconds = String.valueOf(Math.ceilDiv(timeout.toMillis(), 1000));
+        var builder = new ProcessBuilder("timeout", "-s", "KILL", seconds, program.toString());
+        builder.environment().put("PYTHONWARNINGS", "ignore");
+        Process process = builder.start();
+        var output = new Capture(process.getInputStream());
+        var errors = new Capture(process.getErrorStream());
+        int code;
+        try {
+            send(process, input);
+            code = process.waitFor();
+        } catch (InterruptedException cancelled) {
+            List<ProcessHandle> descendants = process.descendants().toList();
+            descendants.forEach(ProcessHandle::destroyForcibly);
+            // timeout(1) passes SIGTERM on, which also ends an agent that it is just starting.
+            process.toHandle().destroy();
+            throw cancelled;
+        }
+        if (code == 0) {
+            return output.text();
+        }
+        Path name = program.getFileName();
+        if (System.nanoTime() - start >= timeout.toNanos()) {
+            throw new IOException("%s timed out after %s s".formatted(name, seconds));
+        }
+        String said = errors.text();
+        String reason = AgentOutput.summary(said.isBlank() ? output.text() : said, secrets);
+        throw new IOException("%s exited with code %d (%s)".formatted(name, code, reason));
+    }
+
+    private static void send(Process process, String input) {
+        try (OutputStream stdin = process.getOutputStream()) {
+            stdin.write(input.getBytes(UTF_8));
+        } catch (IOException brokenPipe) {
+            // The agent has exited without reading. Its exit code and its output say why.
+        }
+    }
+
+    /** Reads one of the agent's pipes on a thread of its own, so that the agent never blocks. */
+    private static final class Capture {
+        private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        private final Thread reader;
+
+        Capture(InputStream pipe) {
+            reader = Thread.ofPlatform().daemon().name("fence output").start(() -> read(pipe));
+        }
+
+        private void read(InputStream pipe) {
+            var buffer = new byte[8192];
+            try (pipe) {
+                for (int count = pipe.read(buffer); count >= 0; count = pipe.read(buffer)) {
+                    bytes.write(buffer, 0, Math.min(count, MAX_OUTPUT_BYTES - bytes.size()));
+                }
+            } catch (IOException e) {
+                bytes.writeBytes(("\nthe output cannot be read: " + e).getBytes(UTF_8));
+            }
+        }
+
+        String text() throws InterruptedException {
+            reader.join(OUTPUT_TIMEOUT);
+            String text = bytes.toString(UTF_8);
+            // A line that was cut off could end with the beginning of a secret.
+            boolean cut = bytes.size() >= MAX_OUTPUT_BYTES;
+            return cut ? text.substring(0, text.lastIndexOf('\n') + 1) : text;
+        }
+    }
+}
