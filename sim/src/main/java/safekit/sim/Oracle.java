@@ -38,6 +38,9 @@ final class Oracle {
          */
         boolean alone;
 
+        /** Whether it was acknowledged alone on a disk that had gone back to a snapshot. */
+        boolean onOldDisk;
+
         /**
          * Whether the disk of its host went back to a time before the acknowledgement. If the write
          * is still there, nothing on that disk knows that it was acknowledged alone.
@@ -157,6 +160,7 @@ final class Oracle {
         if (!write.acknowledged && write.block != Layout.HIDDEN) {
             write.acknowledged = true;
             write.alone = world.hosts[write.node].disk.tuple.standing() == Standing.SOLE;
+            write.onOldDisk = write.alone && older[write.node];
             write.acknowledgedAt = world.agenda.now();
             acknowledged++;
         }
@@ -176,7 +180,9 @@ final class Oracle {
 
     private boolean excused(Write write) {
         boolean unprotected = world.witness == 0 && !world.protection.isOn();
-        boolean split = unprotected && splitSince >= 0 && write.acknowledgedAt >= splitSince;
+        boolean restored = world.protection.isOn() && write.onOldDisk;
+        boolean afterCut = splitSince >= 0 && write.acknowledgedAt >= splitSince;
+        boolean split = (unprotected || restored) && afterCut;
         boolean forced = forcedSince >= 0 && write.acknowledgedAt >= forcedSince;
         return split || forced;
     }
