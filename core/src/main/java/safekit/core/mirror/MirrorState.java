@@ -554,6 +554,11 @@ public final class MirrorState implements Cloneable {
         return !lostRight;
     }
 
+    /** Whether this node still wants the power-off that it has ordered with this token. */
+    public boolean awaitsFence(long token) {
+        return permit == Permit.ASKED && fenceToken == token;
+    }
+
     /** Whether a change of state or a decision is under way. */
     public boolean passing() {
         boolean deciding = pending != Pending.NONE || witnessToken != 0 || confirmAt != 0;

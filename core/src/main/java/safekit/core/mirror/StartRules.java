@@ -29,6 +29,9 @@ import safekit.core.script.Action;
  * </pre>
  */
 final class StartRules {
+    private static final String FORCE_ADVICE =
+            "force it with: safekit primforce -m " + LogLine.MODULE;
+
     private StartRules() {}
 
     static void begin(Move move, Event.Started started) {
@@ -199,8 +202,8 @@ final class StartRules {
             if (s.permit == MirrorState.Permit.REFUSED) {
                 refusePrim(
                         move,
-                        "%s; only if %s is off and may lose what it alone has, force it with: safekit primforce"
-                                .formatted(s.permitRefusal, s.settings.peerName()));
+                        "%s; if %s is off and you accept losing its latest changes, %s"
+                                .formatted(s.permitRefusal, s.settings.peerName(), FORCE_ADVICE));
             }
             if (s.permit != MirrorState.Permit.GRANTED) {
                 return;
@@ -297,8 +300,8 @@ final class StartRules {
                     move,
                     "the peer holds newer data ("
                             + meeting.relation()
-                            + "), which this command would discard; start the peer instead, or"
-                            + " force it with: safekit primforce");
+                            + "), which this command would discard; start the peer instead, or "
+                            + FORCE_ADVICE);
         } else {
             decideAlone(move, true, "an administrator said " + s.order.command());
         }

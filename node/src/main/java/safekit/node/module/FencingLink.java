@@ -2,7 +2,6 @@ package safekit.node.module;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +10,6 @@ import safekit.core.failover.Resources;
 import safekit.core.message.Message;
 import safekit.core.mirror.Event;
 import safekit.core.mirror.MirrorState;
-import safekit.core.mirror.Phase;
 import safekit.node.fencing.FenceAgent;
 import safekit.node.setup.ModuleSetup;
 
@@ -24,14 +22,9 @@ import safekit.node.setup.ModuleSetup;
 final class FencingLink {
     private static final Duration MONITOR_INTERVAL = Duration.ofSeconds(60);
 
-    /** In any other phase, the state machine has given up its request to fence. */
-    private static final Set<Phase> FENCING_PHASES =
-            Set.of(Phase.PRIMARY, Phase.HANDING, Phase.SECONDARY, Phase.ACCEPTING, Phase.ASKING);
-
     private record Target(Fencing fencing, String peer) {}
 
-    /** A running power-off, and how long the peer had been silent when it began. */
-    private record PowerOff(long token, long silenceNanos) {}
+    private record PowerOff(long token) {}
 
     private final ModuleParts parts;
     private final ModuleLoop<Event> loop;
@@ -63,8 +56,8 @@ final class FencingLink {
     }
 
     /** Powers the peer off, and answers with {@link Event.PeerFenced}. */
-    void fence(long token, MirrorState state) {
-        powerOff = new PowerOff(token, state.peerSilenceNanos());
+    void fence(long token) {
+        powerOff = new PowerOff(token);
         replaceWorker(powerOff);
     }
 
@@ -75,12 +68,10 @@ final class FencingLink {
         if (running == null || current == null) {
             return;
         }
-        boolean peerIsBack = state.peerSilenceNanos() < running.silenceNanos();
-        if (peerIsBack || !FENCING_PHASES.contains(state.phase())) {
+        if (!state.awaitsFence(running.token())) {
             powerOff = null;
             replaceWorker(null);
             parts.journal().write(Message.FENCING_CANCELLED.line(current.peer()));
-            loop.raise(now -> new Event.PeerFenced(now, running.token(), false, "cancelled"));
         }
     }
 

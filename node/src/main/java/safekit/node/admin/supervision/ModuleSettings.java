@@ -36,6 +36,12 @@ public record ModuleSettings(Modules modules, ClusterSight sight, LifeChecks lif
         return heart == null ? DEFAULT_TIMEOUT : heart.timeout();
     }
 
+    public boolean hasArbiter(String name) throws IOException {
+        ModuleConfig config = modules.readable(name);
+        Heart heart = config == null ? null : config.heart();
+        return heart != null && heart.arbiter() != null;
+    }
+
     /** What advice calls the other node of a mirror: its name, when that can be found out. */
     public String peer(String name) {
         try {

@@ -185,13 +185,18 @@ final class StartDecision {
                 "safekit second -m " + module);
     }
 
-    private static String waiting(
-            String module, Command command, ModuleStates.SignOfLife pulse, Duration timeout) {
-        return pulse.state().substate() == Substate.NotReady || command == Command.second
-                ? "The module %1$s is %2$s: safekit log -m %1$s says what it waits for"
-                        .formatted(module, pulse.state())
-                : ("The other node does not answer: %s becomes primary when it has been silent"
-                                + " for %d s")
+    private String waiting(
+            String module, Command command, ModuleStates.SignOfLife pulse, Duration timeout)
+            throws IOException {
+        if (pulse.state().substate() == Substate.NotReady || command == Command.second) {
+            return "The module %1$s is %2$s: safekit log -m %1$s says what it waits for"
+                    .formatted(module, pulse.state());
+        }
+        String text =
+                "The other node does not answer: %s becomes primary when it has been silent for %d s"
                         .formatted(module, timeout.toSeconds());
+        return command == Command.prim && supervisor.settings().hasArbiter(module)
+                ? text + ", unless the arbiter refuses. Check with: safekit status -m " + module
+                : text;
     }
 }
