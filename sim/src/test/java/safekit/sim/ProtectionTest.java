@@ -129,6 +129,20 @@ class ProtectionTest {
     }
 
     @Test
+    void a_reinstalled_holder_does_not_release_the_lock() {
+        Scenario s = Scenario.protectedBy(Kind.ARBITER, 1, List.of());
+        primaryGoesOn(s);
+        s.prim().command(Command.stop);
+        s.until(() -> s.prim().phase() == Phase.STOPPED);
+        s.prim().disk.tuple = World.noData();
+        s.start(s.prim(), Command.start);
+        secondaryAsks(s);
+
+        assertThat(s.traced()).containsPattern("node. holds the arbiter's lock");
+        assertThat(s.second().phase()).as(s::traced).isEqualTo(Phase.ASKING);
+    }
+
+    @Test
     void an_isolated_primary_stops_its_application() {
         for (boolean obeys : List.of(true, false)) {
             var removed = obeys ? List.<SafetyRule>of() : List.of(SafetyRule.LOSER_STOPS);

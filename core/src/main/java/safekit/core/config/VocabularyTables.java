@@ -35,7 +35,7 @@ final class VocabularyTables {
             safe/service/heart/arbiter|||yes|a third node that decides which node may continue alone, which prevents split brain. `safekit arbiter add` writes this element. It cannot be combined with `syncdelta`, or with a failover rule that sets `rfs.uptodate`
             safe/service/heart/arbiter@node|text|required|yes|a node in cluster.xml that does not run the module, and has a lan in common with each node that does
             safe/service/heart/arbiter@timeout|time in ms|2000ms|yes|the primary asks the arbiter after this time without a heartbeat, and the secondary after twice this time. At least 500ms, and at most a third of the heartbeat timeout
-            safe/service/heart/fencing|||yes|a node powers off the other one before it continues without it: see Fencing. Cannot be combined with an arbiter
+            safe/service/heart/fencing|||yes|a node powers off the other one before it continues without it: see Fencing. Cannot be combined with an arbiter, with `syncdelta`, or with a failover rule that sets `rfs.uptodate`
             safe/service/heart/fencing@delay|time in s|15s|yes|how much longer than the primary the secondary waits before it fences. Must be longer than a power-off takes
             safe/service/heart/fencing@timeout|time in s|60s|yes|a fence agent that runs longer is killed and has failed
             safe/service/heart/fencing/device|||yes|one for each of the two nodes

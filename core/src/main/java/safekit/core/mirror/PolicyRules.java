@@ -203,7 +203,7 @@ final class PolicyRules {
     static boolean forces(MirrorState s) {
         Tuple t = s.tuple;
         boolean data = t.id() != 0 && t.consistent() && !t.policy().adopts();
-        boolean allowed = s.forceUptodate && !s.settings.protection().isArbiter();
+        boolean allowed = s.forceUptodate && !s.settings.protection().isOn();
         return allowed && data && s.order.command() == Command.start;
     }
 

@@ -252,6 +252,10 @@ final class ProtectionRules {
             s.lock = s.lock.releases();
         }
         LockRequest message = s.lock.message(s.settings.node());
+        if (s.tuple.id() == 0 && s.settings.obeys(SafetyRule.SOLE_KEEPS_LOCK)) {
+            // A reinstalled node does not know whether it ran alone before.
+            message = message.withoutRelease();
+        }
         boolean urgent = s.permit == Permit.ASKED || s.permit == Permit.REFUSED;
         long interval = urgent ? s.settings.pulseNanos() : s.settings.protection().nanos() / 2;
         if (!message.equals(s.lock.sent()) || s.running - s.lock.sentAt() >= interval) {

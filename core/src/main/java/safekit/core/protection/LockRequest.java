@@ -15,4 +15,9 @@ public record LockRequest(Type type, int node, long number, long epoch) {
         /** Gives up all requests up to the number. */
         RELEASE
     }
+
+    /** The same request without an epoch: the arbiter answers a release, but does not apply it. */
+    public LockRequest withoutRelease() {
+        return new LockRequest(type, node, number, 0);
+    }
 }

@@ -22,6 +22,8 @@ public final class ProtectionWatch {
     private boolean blocking;
     private long blockingSince;
 
+    public ProtectionWatch() {}
+
     /**
      * Returns the current state.
      *

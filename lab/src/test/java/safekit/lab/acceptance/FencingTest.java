@@ -25,7 +25,7 @@ import safekit.lab.product.NotesModule;
 class FencingTest extends OnTwoNodes {
     private static final String PASSWORD = "Tr0ub4dor-and-3";
     private static final String FENCED = "Fencing of <node> succeeded: it is powered off";
-    private static final String REFUSED = "This node may not serve without <node>: <reason>";
+    private static final String REFUSED = "This node may not continue without <node>: <reason>";
     private static final Duration DELAY = Await.patient(Duration.ofSeconds(6));
 
     private Hypervisor hypervisor;

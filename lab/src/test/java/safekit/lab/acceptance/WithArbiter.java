@@ -18,8 +18,8 @@ import safekit.lab.product.Pair;
 abstract class WithArbiter {
     static final Duration PROGRESS = Duration.ofSeconds(60);
     static final Duration TIMEOUT = Await.patient(Duration.ofSeconds(2));
-    static final String GRANTED = "The arbiter has granted the lock: going on without <node>";
-    static final String REFUSED = "This node may not serve without <node>: <reason>";
+    static final String GRANTED = "The arbiter has granted the lock: continuing without <node>";
+    static final String REFUSED = "This node may not continue without <node>: <reason>";
 
     /** The heartbeat timeout has its default, so only the arbiter makes a failover fast. */
     static final NotesModule UNPROTECTED =

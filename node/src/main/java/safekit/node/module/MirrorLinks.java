@@ -161,7 +161,7 @@ final class MirrorLinks implements ClusterMove.Module {
             public String refusal() {
                 if (!hasSameProtection(next) && needsProtection()) {
                     return ("%1$s is unreachable, so the protection against split brain cannot change"
-                                    + " now. Bring %1$s back, or first run: safekit stop -m %2$s")
+                                    + " now. Bring %1$s back first; safekit status -m %2$s shows other options")
                             .formatted(setup.peerName(), setup.home().name());
                 }
                 return edge.state().peerRuns() ? whileBothRun(next) : "";

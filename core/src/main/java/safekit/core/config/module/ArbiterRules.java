@@ -15,7 +15,7 @@ import safekit.core.failover.Assignment;
 /** Checks {@code <arbiter>}. */
 public final class ArbiterRules {
     private static final String STALE_DATA =
-            "it lets a node with outdated data become primary, which the arbiter exists to prevent";
+            "it lets a node with outdated data become primary while the other node may be running";
 
     private ArbiterRules() {}
 
@@ -30,11 +30,16 @@ public final class ArbiterRules {
             return;
         }
         timeout(arbiter, heart, findings);
+        refuseStaleStarts(config, "an arbiter", findings);
+    }
+
+    /** Refuses the settings that would bypass a protection against split brain. */
+    static void refuseStaleStarts(ModuleConfig config, String protection, Findings findings) {
         Rfs rfs = config.rfs();
         if (rfs != null && rfs.reintegration().syncDeltaActive()) {
             findings.error(
                     rfs.source().of("syncdelta"),
-                    "syncdelta cannot be combined with an arbiter",
+                    "syncdelta cannot be combined with " + protection,
                     STALE_DATA,
                     "remove syncdelta");
         }
@@ -43,8 +48,8 @@ public final class ArbiterRules {
             if (line.statement() instanceof Assignment rule) {
                 findings.error(
                         line.source().at(),
-                        "the failover rule %s, which sets %s, cannot be combined with an arbiter"
-                                .formatted(rule.label(), rule.resource()),
+                        "the failover rule %s, which sets %s, cannot be combined with %s"
+                                .formatted(rule.label(), rule.resource(), protection),
                         STALE_DATA,
                         "remove the rule");
             }

@@ -23,6 +23,7 @@ final class FencingRules {
                     "only one of them can decide which node continues alone",
                     "remove one of them");
         }
+        ArbiterRules.refuseStaleStarts(config, "fencing", findings);
         List<String> named = fencing.devices().stream().map(Fencing.Device::node).toList();
         if (named.size() != 2 || named.getFirst().equals(named.getLast())) {
             findings.error(

@@ -68,6 +68,8 @@ class ArbiterConfigTest {
         String rule = "<failover>force: if (heartbeat.* == down) then rfs.uptodate=up;</failover>";
         assertThat(errors(NODE3, rfs.formatted("syncdelta=\"10\""))).contains("syncdelta cannot");
         assertThat(errors(NODE3, rfs.formatted("") + rule)).contains("rule force, which sets");
+        assertThat(errors("<fencing/>", rfs.formatted("syncdelta=\"10\"") + rule))
+                .contains("syncdelta cannot be combined with fencing", "rule force, which sets");
         assertThat(errors(NODE3, rfs.formatted("syncat=\"01 0 * * *\""))).isEmpty();
     }
 

@@ -2,6 +2,7 @@ package safekit.node.admin.install;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -83,8 +84,10 @@ final class FenceDevices {
                     String.valueOf(unusable.getMessage()),
                     "it holds the parameter %s, and is not copied between the nodes"
                             .formatted(parameter.name()),
-                    "on this node, run: install -D -m 600 /dev/null %1$s && editor %1$s"
-                            .formatted(file));
+                    Files.exists(file)
+                            ? "correct the file. To give the agent the path instead of the content, use value="
+                            : "on this node, run: install -D -m 600 /dev/null %1$s && editor %1$s"
+                                    .formatted(file));
         }
     }
 }

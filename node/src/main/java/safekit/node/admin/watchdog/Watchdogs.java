@@ -38,6 +38,9 @@ public final class Watchdogs implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Path SYSFS = Path.of("/sys/class/watchdog");
 
+    /** Not wdctl, which opens the device and so arms one with nowayout for good. */
+    private static final String SHOW_DEVICES = "grep -H . " + SYSFS + "/*/{identity,nowayout}";
+
     private final Home home;
     private final Modules modules;
     private final Supplier<List<String>> started;
@@ -234,7 +237,7 @@ public final class Watchdogs implements AutoCloseable {
                     name,
                     NODE + " cannot use the watchdog " + device,
                     "Opening or writing it failed: " + failure + "." + advice,
-                    "wdctl " + device);
+                    SHOW_DEVICES);
         }
     }
 }

@@ -80,6 +80,17 @@ class FenceDevicesTest {
     }
 
     @Test
+    void the_advice_does_not_overwrite_an_existing_file(@TempDir Path directory)
+            throws IOException {
+        Path file = Files.writeString(directory.resolve("id_rsa"), "first line\nsecond line\n");
+        assertThat(check(AGENT, VALID + "<param name='password' file='%s'/>".formatted(file)))
+                .singleElement()
+                .asString()
+                .contains("exactly one line", "value=")
+                .doesNotContain("/dev/null");
+    }
+
+    @Test
     void an_inline_secret_is_refused_without_being_repeated() {
         Parsed<ModuleConfig> parsed = read(AGENT, "<param name='password' value='hunter22'/>");
         assertThat(parsed.isUsable()).isFalse();
