@@ -65,7 +65,8 @@ class ProtectionTest {
         isNeeded(
                 SafetyRule.GRANT_NAMES_REQUEST,
                 s -> {
-                    s.referee().answerDelay = s.timeouts(4);
+                    // The grant arrives while the primary waits for its second request.
+                    s.referee().answerDelay = s.timeouts(1) + s.pulses(4);
                     primaryAsksAndGivesUp(s);
                     s.referee().answerDelay = 0;
                     s.pass(s.timeouts(1));
