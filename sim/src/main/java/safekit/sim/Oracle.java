@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.generation.Overwriting;
 import safekit.core.generation.Standing;
 import safekit.core.generation.Tuple;
+import safekit.core.mirror.Phase;
 import safekit.sim.disk.Layout;
 import safekit.sim.disk.LogFile;
 import safekit.sim.network.Network;
@@ -344,6 +345,8 @@ final class Oracle {
                 write.forgiven |= !there || !whole || alone;
                 doubt(write, host);
             } else if (write.acknowledged && !there && !write.safe) {
+                // At the time of the snapshot, nothing had been promised about an early answer.
+                write.forgiven |= write.early && write.alone && write.forgotten;
                 doubt(write, peer); // It did not count while an fsync of this disk promised it.
             }
         }
@@ -541,6 +544,9 @@ final class Oracle {
 
     /** D5: what will be copied must contain all differences. */
     void copies(Host sender, Host receiver, Set<Integer> plan) {
+        if (older[receiver.index] && receiver.phase() != Phase.RECEIVING) {
+            return; // The plan is for a session that ended when this disk went back.
+        }
         for (int block = 0; block < Layout.PLACES; block++) {
             boolean differs = sender.disk.memory[block] != receiver.disk.memory[block];
             if (differs && !plan.contains(block)) {

@@ -51,6 +51,7 @@ final class RunningTime {
                 s.phase == Phase.PRIMARY || s.phase == Phase.LEAVING || s.phase == Phase.HANDING;
         if (paired && s.settings.obeys(SafetyRule.PAUSED_PRIMARY_ASKS)) {
             s.lostRight = true;
+            s.servedUnheard = true;
             s.frozen = true;
             move.forgetPending();
             move.askAfresh();
