@@ -12,11 +12,9 @@ import safekit.core.mirror.Event;
 import safekit.core.mirror.MirrorState;
 import safekit.core.mirror.Order;
 import safekit.core.mirror.Phase;
-import safekit.core.mirror.Settings;
 import safekit.sim.chance.Draw;
 import safekit.sim.disk.Disk;
 import safekit.sim.disk.Layout;
-import safekit.sim.network.Network;
 
 /**
  * Plays an administrator who works on replicated data and on the way it is synchronized: files
@@ -91,13 +89,7 @@ final class Administrator {
     private void hearsOtherwise(Host host) {
         long timeout = draw.between(world.timeoutNanos * 2 / 3, world.timeoutNanos);
         world.trace(() -> "N" + host.index + " HAS TIMEOUT " + timeout);
-        var hearing =
-                new Settings.Hearing(
-                        world.pulseNanos,
-                        timeout,
-                        List.of(timeout, timeout),
-                        Network.LANS,
-                        world.protection);
+        var hearing = world.hearing(timeout);
         host.raise(now -> new Event.HeartSet(now, hearing));
     }
 

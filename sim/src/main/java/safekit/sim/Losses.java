@@ -1,12 +1,9 @@
 package safekit.sim;
 
-import java.util.List;
 import java.util.function.BooleanSupplier;
 import safekit.core.mirror.Event;
 import safekit.core.mirror.Phase;
-import safekit.core.mirror.Settings;
 import safekit.sim.chance.Draw;
-import safekit.sim.network.Network;
 
 /**
  * Checks that a protected pair does not only stay safe, but goes on (invariant P2). It plays one
@@ -60,14 +57,7 @@ final class Losses {
 
     /** The primary is sure to ask first only if both nodes have the same configuration. */
     private void equalizeTimeouts() {
-        long timeout = world.timeoutNanos;
-        var hearing =
-                new Settings.Hearing(
-                        world.pulseNanos,
-                        timeout,
-                        List.of(timeout, timeout),
-                        Network.LANS,
-                        world.protection);
+        var hearing = world.hearing(world.timeoutNanos);
         for (Host host : world.hosts) {
             host.raise(now -> new Event.HeartSet(now, hearing));
         }

@@ -42,7 +42,8 @@ final class Operator {
             case 0 ->
                     changes(
                             host,
-                            timeout(draw.between(2 * world.timeoutNanos / 3, world.timeoutNanos)));
+                            world.hearing(
+                                    draw.between(2 * world.timeoutNanos / 3, world.timeoutNanos)));
             case 1 ->
                     changes(host, lans(List.of(Network.LANS.get(draw.below(Network.LANS.size())))));
             case 2 -> orders(host, any(), any());
@@ -57,15 +58,6 @@ final class Operator {
 
     private Command any() {
         return ORDERS.get(draw.below(ORDERS.size()));
-    }
-
-    private Settings.Hearing timeout(long timeout) {
-        return new Settings.Hearing(
-                world.pulseNanos,
-                timeout,
-                List.of(timeout, timeout),
-                Network.LANS,
-                world.protection);
     }
 
     private Settings.Hearing lans(List<String> idents) {

@@ -170,6 +170,12 @@ final class World {
         return timeoutNanos + 2 * pulseNanos;
     }
 
+    /** The heartbeat settings with this timeout on both lans. */
+    Settings.Hearing hearing(long timeout) {
+        return new Settings.Hearing(
+                pulseNanos, timeout, List.of(timeout, timeout), Network.LANS, protection);
+    }
+
     boolean witnessReached(Host host) {
         Boolean all = witnessAnswers;
         return all != null ? all : !network.anyDirectionCut() || host.index == witnessSide;
