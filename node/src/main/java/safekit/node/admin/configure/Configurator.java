@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.core.compare.Difference;
 import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.network.Fencing;
 import safekit.core.protection.Protection;
 import safekit.node.address.VirtualAddresses;
 import safekit.node.admin.install.Configuration;
@@ -156,9 +157,9 @@ public final class Configurator {
                 name, cluster, request.environment(), Configuration.User.NOBODY, reporter);
         history.keep(module, request.author());
         VirtualAddresses.removeAll(module, previous);
-        if (ProtectionCheck.arbiter(previous) != null
-                && ProtectionCheck.arbiter(modules.active(name)) == null) {
-            removeArbiterResources(module);
+        if (previous != null
+                && (ProtectionCheck.arbiter(previous) != null || previous.fencing() != null)) {
+            removeProtectionResources(module);
         }
         UserSetting.reset(module);
         supervisor.settings().bootConfigured(module);
@@ -175,12 +176,13 @@ public final class Configurator {
         }
     }
 
-    /** A stopped module would show the values of its last run. */
-    private static void removeArbiterResources(ModuleHome module) {
+    /** Their values describe the previous configuration. The next run sets those that apply. */
+    private static void removeProtectionResources(ModuleHome module) {
         if (Files.exists(module.resources())) {
             try (var store = new ResourceStore(module.resources())) {
                 store.remove(Protection.ARBITER_STATE);
                 store.remove(Protection.ARBITER_LOCK);
+                store.remove(Fencing.STATE);
             }
         }
     }
