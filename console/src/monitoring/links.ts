@@ -72,5 +72,7 @@ export function heartbeatOf({ nodes }: ModuleView, resource: string): Heartbeat 
   const isUp = reporting('up').length > 0;
   if (deaf && isUp) return { key: 'oneWay', tone: 'danger', node: deaf.node };
   if (deaf) return { key: 'down', tone: 'danger' };
-  return isUp ? { key: 'up', tone: 'success' } : { key: 'unknown', tone: 'unknown' };
+  // The resource stays up for the whole heartbeat timeout after a node has failed.
+  const isSure = isUp && nodes.every((each) => each.isReachable);
+  return isSure ? { key: 'up', tone: 'success' } : { key: 'unknown', tone: 'unknown' };
 }

@@ -71,6 +71,8 @@ test('a heartbeat is judged by both nodes, unless one is stopped', () => {
     heartbeatOf(mirror(...sides).view, 'heartbeat.a');
   expect(beat(hears('up'), hears('down'))).toMatchObject({ key: 'oneWay', node: 'node2' });
   expect(beat(hears('down'), { ...hears('up'), link: 'lost' }).key).toBe('down');
+  expect(beat(hears('up'), hears('up')).key).toBe('up');
+  expect(beat(hears('up'), { ...hears('up'), link: 'lost' }).key).toBe('unknown');
   expect(beat(hears('down'), 'STOP NotReady').key).toBe('idle');
 });
 
