@@ -159,6 +159,7 @@ class ArbiterCommandsTest {
         refused(init("--arbiter", "node2"), "node2 cannot be both");
         init("--arbiter", "node3").orThrow();
         assertThat(file(node2)).contains("<arbiter node=\"node3\"");
+        var _ = awaitStatus(node2, "Choose the node that has the right data");
         refused(node1.safekit("-H", "node1,node3", "-E", "app"), "node3 cannot be both");
         startPair();
         refused(node3.attempt("why"), "this node only stores its arbiter lock");

@@ -249,8 +249,7 @@ public final class NodeWarden implements StandIn, Cleaner {
         if (config.directories().isEmpty() || Files.exists(its.opened())) {
             return false;
         }
-        try (var file = TupleFile.open(its.tupleSlots(), Tuple.empty(0))) {
-            return file.tuple().guarded();
-        }
+        // Opening would create a tuple that describes a module without replicated directories.
+        return Files.exists(its.tupleSlots()) && TupleFile.read(its.tupleSlots()).guarded();
     }
 }
