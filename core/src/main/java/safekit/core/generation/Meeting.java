@@ -33,39 +33,51 @@ public record Meeting(Relation relation, Source source, Copy copy) {
     /** How the data of two nodes is related. */
     public enum Relation {
         /** One of the nodes has no data yet. */
-        FIRST_PAIRING,
+        FIRST_PAIRING("first pairing"),
         /**
          * The nodes have no id in common, were paired with other nodes, or have other directories
          * mounted.
          */
-        UNRELATED,
+        UNRELATED("unrelated data"),
         /** Both nodes have the same data. */
-        SAME,
+        SAME("same data"),
         /** The other node had this node's data and went on from it. */
-        PEER_AHEAD,
+        PEER_AHEAD("the peer is ahead"),
         /** This node had the other node's data and went on from it. */
-        PEER_BEHIND,
+        PEER_BEHIND("the peer is behind"),
         /** Both nodes went on from the same data, and both know what they have changed. */
-        DIVERGED,
+        DIVERGED("both nodes have changes"),
         /**
          * One node went on from the data of the other one, but so long ago that nobody knows what
          * changed.
          */
-        FAR,
+        FAR("one node is far behind"),
         /**
          * The disk of one node is older than what the other one has heard of it: a snapshot was
          * reverted.
          */
-        WENT_BACK,
+        WENT_BACK("a disk was restored to an earlier state"),
         /** Both nodes went on, and nobody knows from which data. */
-        DIVERGED_FAR,
+        DIVERGED_FAR("both nodes have changes, from an unknown base"),
         /**
          * One node serves, and an administrator said what the other one holds: a restored backup,
          * or good data up to a date.
          */
-        ADOPTED,
+        ADOPTED("an administrator has declared the state of the data"),
         /** One node serves, and what administrators ordered on the two nodes does not fit. */
-        POLICY_BROKEN
+        POLICY_BROKEN("the resync settings of the two nodes conflict");
+
+        private final String words;
+
+        Relation(String words) {
+            this.words = words;
+        }
+
+        /** The relation in words, for logs and error messages. */
+        @Override
+        public String toString() {
+            return words;
+        }
     }
 
     /** The node whose data wins. */
