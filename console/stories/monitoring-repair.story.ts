@@ -40,6 +40,7 @@ test('maintenance and a forgotten switch have banners', async ({ page }) => {
   await dialog.getByLabel('Duration').selectOption('4 hours');
   await dialog.getByLabel('Reason').fill("<b>Bob's</b> tuning");
   await expect(dialog).toContainText("maintenance on -m notes --for 4h --reason '<b>Bob");
+  await review(page, 'action-maintenance');
   await confirm(page, 'Start maintenance of notes');
   await expect(banners).toContainText(
     /notes is in maintenance.*Set by admin.* ago\. It ends in 4 hr\. Reason: <b>Bob's<\/b> tuning/,
@@ -71,6 +72,8 @@ test('a split brain is the headline, and its remedies repair it', async ({ page 
   await expect(page.getByText('Heartbeat on default Down')).toBeVisible({ timeout: TRANSITION });
   await expect(page.getByText('Heartbeat on private (flow) Up')).toBeVisible();
   await expect(page.getByText('can take over, but a heartbeat network is down')).toBeVisible();
+  await verdictIs(page, 'A heartbeat network of notes is down.');
+  await review(page, 'heartbeat-down');
 
   await firewall(`ip saddr { ${node1.address('private')}, ${node2.address('private')} }`);
   await node2.becomes('ALONE Ready');
@@ -101,6 +104,7 @@ test('a split brain is the headline, and its remedies repair it', async ({ page 
   await shows(page, node1, 'PRIM Ready');
   await expect(problems).toContainText('during a split brain are in quarantine');
   await expect(problems.getByRole('link', { name: 'Show the quarantine' })).toBeVisible();
+  await review(page, 'quarantined');
   await problems.getByRole('button', { name: 'Acknowledge the quarantine on node2' }).click();
   await confirm(page, 'Acknowledge the quarantine on node2');
   await verdictIs(page, 'All is well.');
@@ -137,6 +141,7 @@ test('a restart, the switches and a forced stop do what they promise', async ({ 
   await shows(page, node2, 'WAIT NotReady');
   await verdictIs(page, 'notes is down.');
   await lab.client(`! ${HEALTH}`);
+  await review(page, 'application-down');
   await remedy(page, 'Turn automatic failover on for node2');
   await remedy(page, 'Start on node1');
   await paired(page, node1, node2);
@@ -152,15 +157,19 @@ test('a node with outdated data becomes primary only by force', async ({ page })
   await shows(page, node1, 'STOP NotReady');
   await expect(page.getByText('node1 has the newest data and is stopped')).toBeVisible();
   await expect(tile(page, node2)).toContainText('Outdated');
+  await tile(page, node2).getByRole('button', { name: 'Actions for' }).click();
+  await review(page, 'action-menu');
+  await page.keyboard.press('Escape');
 
   const dialog = await choose(tile(page, node2), 'Start node2 as primary');
   await expect(dialog).toContainText('node1 has newer data than node2');
   await dialog.getByLabel('Type “notes” to confirm').fill('notes');
   await dialog.getByRole('button', { name: 'Start node2 as primary' }).click();
   await expect(dialog).toContainText('prim refused');
+  await review(page, 'action-refused');
   await dialog.getByRole('button', { name: 'Cancel' }).click();
 
-  const force = 'Start node2 as primary, even with outdated data';
+  const force = 'Force node2 to start as primary';
   await choose(tile(page, node2), force);
   await expect(dialog).toContainText('To keep that data, cancel and start node1 instead.');
   await dialog.getByLabel('Type “notes” to confirm').fill('notes');
@@ -206,6 +215,7 @@ test('a cancelled switchover ends its job, and the module continues', async ({ p
   await run(page, node1, 'Make node1 the primary');
   await page.getByRole('button', { name: /^Jobs: \d+ running/ }).click();
   const job = page.getByRole('listitem').filter({ hasText: 'Switchover: notes on node1' }).first();
+  await review(page, 'jobs');
   await job.getByRole('button', { name: 'Cancel the job' }).click();
   await expect(job).toContainText('Cancelled');
   await page.keyboard.press('Escape');
@@ -231,6 +241,7 @@ test('a virtual IP address that another machine has is named as the cause', asyn
   await shows(page, node2, 'SECOND Ready');
   await expect(problems).toContainText('node1 cannot start the application');
   await expect(problems).toContainText(cause);
+  await review(page, 'address-in-use');
   await lab.client(`ip address del ${lab.virtualIp()}/24 dev eth0`);
   await paired(page, node1, node2);
   await remedy(page, 'Turn automatic failover on for node2');

@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import type { Job } from '../api/jobs';
 import { JobProgress } from '../ui/JobProgress';
-import { sentence } from '../ui/text';
+import { capitalized, sentence } from '../ui/text';
 import { type Announcement, dismiss, forget, useAnnouncements } from './announcements';
 import { useJobReport } from './jobs';
 import { modulePath } from './offers';
@@ -74,7 +74,7 @@ function Failure({ job, report }: { job: Announcement; report: Job }) {
         (text, index) =>
           text && (
             <p key={index} lang="en">
-              {sentence(text)}
+              {sentence(capitalized(text))}
             </p>
           ),
       )}

@@ -32,6 +32,7 @@ const COMMANDS = {
   export: '-E',
   exportCluster: '-G',
   renewCertificate: 'certificate renew',
+  removeArbiter: 'arbiter remove',
 } as const;
 
 export type Kind = keyof typeof COMMANDS;
@@ -53,7 +54,13 @@ export function kindOfCommand(words: string): Kind | undefined {
 }
 
 export function roleFor(kind: Kind): Role {
-  const forAdmins: Kind[] = ['config', 'export', 'exportCluster', 'renewCertificate'];
+  const forAdmins: Kind[] = [
+    'config',
+    'export',
+    'exportCluster',
+    'renewCertificate',
+    'removeArbiter',
+  ];
   return forAdmins.includes(kind) ? 'ADMIN' : 'CONTROL';
 }
 

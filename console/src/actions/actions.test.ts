@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { example } from '../live/moduleView.fixture';
 import { commandsOf, expectedStates, type Kind, obstacleTo } from './action';
 import { effectsOf } from './effects';
-import { isFirstStart, offersFor } from './offers';
+import { isFirstStart, isPartOfNext, offersFor } from './offers';
 
 const mirror = (...sides: Parameters<typeof example>[1][]) => example('mirror', ...sides).view;
 const on = (node: string, kind: Kind) => ({ kind, module: 'db', node });
@@ -104,6 +104,13 @@ describe('a remedy', () => {
       { when: '', node: 'node2', command: 'the command' },
     ]) {
       expect(offersFor(each, 'node1', pair)).toEqual([{ command: 'the command', node: 'node2' }]);
+    }
+  });
+
+  test('that forces a waiting node has no separate button for the stop', () => {
+    for (const start of ['prim', 'primforce']) {
+      expect(isPartOfNext(step('node2', 'stop'), step('node2', start))).toBe(true);
+      expect(isPartOfNext(step('node1', 'stop'), step('node2', start))).toBe(false);
     }
   });
 

@@ -57,6 +57,8 @@ export function effectsOf({ kind, node }: Action, view?: ModuleView): Effects {
       return { service: view?.mode === 'mirror' ? kind : 'monitoringOff', data: 'none' };
     case 'maintenanceOff':
       return { service: view?.mode === 'mirror' ? kind : 'monitoringOn', data: 'none' };
+    case 'removeArbiter':
+      return withData({ service: kind, data: 'unprotected' });
     case 'acknowledge':
       return { service: 'nothing', data: 'kept' };
     case 'export':

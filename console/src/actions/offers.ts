@@ -90,7 +90,7 @@ export function isFirstStart(steps: Schema<'Remedy'>[], view?: ModuleView): bool
 export function isPartOfNext(step: Schema<'Remedy'>, next?: Schema<'Remedy'>): boolean {
   return (
     step.action?.operation === 'stop' &&
-    next?.action?.operation === 'prim' &&
+    (next?.action?.operation === 'prim' || next?.action?.operation === 'primforce') &&
     next.node === step.node &&
     !next.when
   );

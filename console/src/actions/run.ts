@@ -111,6 +111,10 @@ function startJob(action: Action, expect: string | undefined): Promise<{ data?: 
       return client.POST('/cluster/config/apply', { body: { nodes: values.nodes } });
     case 'renewCertificate':
       return client.POST('/certificate/renew', { body: {} });
+    case 'removeArbiter':
+      return client.DELETE('/modules/{module}/arbiter', {
+        params: { ...params, query: { expect } },
+      });
     case 'drain':
     case 'resume':
       return client.POST(`/node/${kind}`);
