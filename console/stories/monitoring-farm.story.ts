@@ -14,10 +14,13 @@ test('a node is drained and put back into service', async ({ page }) => {
   await openConsole(page, node1);
   await verdictIs(page, 'All is well.');
   await hasShare(page, node2, /^3[34]$/);
+  await review(page, 'farm');
   await expect(await choose(tile(page, node2), 'Drain node2')).toContainText('farm stops on node2');
+  await review(page, 'action-drain');
   await confirm(page, 'Drain node2');
   await shows(page, node2, 'STOP NotReady');
   await hasShare(page, node1, /^50$/);
+  await review(page, 'farm-drained');
 
   const banners = page.getByRole('region', { name: 'Maintenance and switches' });
   await banners.getByRole('button', { name: 'Put node2 back into service' }).click();
@@ -33,6 +36,7 @@ test('a farm is stopped and started on all nodes', async ({ page }) => {
   await expect(module).toContainText('The module is stopped on all nodes.', {
     timeout: TRANSITION,
   });
+  await review(page, 'farm-stopped');
   await choose(module, 'Start farm on all nodes');
   await confirm(page, 'Start farm on all nodes');
   await verdictIs(page, 'All is well.');
@@ -49,5 +53,5 @@ test('an observer watches a farm lose a node', async ({ page }) => {
   await expect(tile(page, node3)).toContainText('Unreachable');
   await expect(page.getByText('runs on node1 and node2, without node3')).toBeVisible();
   await verdictIs(page, /needs? attention/);
-  await review(page, 'farm');
+  await review(page, 'farm-node-lost');
 });

@@ -126,9 +126,13 @@ export function isIn(node: NodeView | undefined, ...states: string[]): boolean {
   return node?.isReachable === true && states.some((state) => node.state.startsWith(state));
 }
 
-/** Whether the node has the role in which it runs the application. */
+/** Whether a node in this state has the role in which it runs the application. */
+export function isActiveState(state: string): boolean {
+  return /^(PRIM|ALONE|UP)\b/.test(state);
+}
+
 export function isActive(node: NodeView | undefined): boolean {
-  return isIn(node, 'PRIM', 'ALONE', 'UP');
+  return node?.isReachable === true && isActiveState(node.state);
 }
 
 export function isChanging(node: NodeView): boolean {

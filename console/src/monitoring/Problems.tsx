@@ -4,9 +4,8 @@ import { memo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Remedies } from '../actions/Remedies';
 import type { Schema } from '../api/types';
-import { sentence } from '../ui/text';
 import { ToneIcon } from './ToneIcon';
-import { problemsOf } from './verdict';
+import { headingOf, problemsOf } from './verdict';
 
 type Matter = Schema<'ClusterStatusFinding'>;
 
@@ -36,7 +35,7 @@ export const Problems = memo(function Problems(props: { matters: Matter[]; isSta
 
 function Problem({ matter, isStale }: { matter: Matter; isStale: boolean }) {
   const { t } = useTranslation('monitoring');
-  const { module, what, cause, steps } = matter;
+  const { cause, steps } = matter;
   const level = matter.level === 'down' || matter.level === 'well' ? matter.level : 'attention';
   const tone = isStale ? 'unknown' : level === 'down' ? 'danger' : 'warning';
   return (
@@ -50,7 +49,7 @@ function Problem({ matter, isStale }: { matter: Matter; isStale: boolean }) {
       )}
       <div className="sk-problem__text">
         <h3>
-          <span lang="en">{sentence(module ? `${module}: ${what}` : what)}</span>{' '}
+          <span lang="en">{headingOf(matter)}</span>{' '}
           <span className="sk-problem__level">{t(`problems.${isStale ? 'stale' : level}`)}</span>
         </h3>
         {cause && <p lang="en">{cause}</p>}

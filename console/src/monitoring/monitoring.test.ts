@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { example } from '../live/moduleView.fixture';
 import { hasDiverged, heartbeatOf, replicationOf } from './links';
 import { summaryOf } from './summary';
-import { disagreementsOf, verdictOf } from './verdict';
+import { disagreementsOf, headingOf, verdictOf } from './verdict';
 
 const mirror = (...sides: Parameters<typeof example>[1][]) => example('mirror', ...sides);
 
@@ -26,6 +26,11 @@ test('a module is not down if the events already show its new primary', () => {
   };
   expect(between('SECOND Ready')).toBe('down');
   expect(between('PRIM Ready')).toBe('checking');
+});
+
+test('a module that was running on a lost node is the headline', () => {
+  expect(verdict(example('light', { state: 'UP Ready', link: 'lost' }))).toBe('maybeDown');
+  expect(verdict(example('light', { state: 'STOP NotReady', link: 'lost' }))).toBe('silent');
 });
 
 test('a disagreement is the headline, but a last known state is none', () => {
@@ -90,4 +95,10 @@ test('a missing module is a step of the setup, unless there is a real problem to
     });
   expect(verdictWith(setup).key).toBe('setup');
   expect(verdictWith(setup, problem)).toMatchObject({ key: 'attention', count: 1 });
+});
+
+test('the heading of a problem names its module', () => {
+  expect(headingOf({ module: 'db', what: 'it is stopped on a' })).toBe('db is stopped on a.');
+  expect(headingOf({ module: 'db', what: 'its disk is full' })).toBe('db: its disk is full.');
+  expect(headingOf({ module: '', what: 'a is unreachable' })).toBe('a is unreachable.');
 });

@@ -39,7 +39,8 @@ function withoutActiveNode(view: ModuleView): Choice {
   if (view.nodes.some((each) => !each.isReachable)) return ['unknown', 'danger'];
   if (needsFirstStart(view)) return ['neverStarted', 'neutral'];
   const isMeant = view.level !== 'down' && view.nodes.every((each) => isIn(each, 'STOP'));
-  return isMeant ? ['stopped', 'neutral'] : ['down', 'danger'];
+  if (!isMeant) return ['down', 'danger'];
+  return [view.nodes.length > 1 ? 'stopped' : 'stoppedAlone', 'neutral'];
 }
 
 /** A node can keep its role while its application is down, as during maintenance. */

@@ -1,6 +1,14 @@
 import type { Schema } from '../api/types';
-import { isActive, isChanging, isIn, type ModuleView, nodeNames } from '../live/moduleView';
-import type { Tone } from './summary';
+import {
+  isActive,
+  isActiveState,
+  isChanging,
+  isIn,
+  type ModuleView,
+  nodeNames,
+} from '../live/moduleView';
+import { sentence } from '../ui/text';
+import { summaryOf, type Tone } from './summary';
 
 type Matter = Schema<'ClusterStatusFinding'>;
 
@@ -34,6 +42,13 @@ export function hasSplitBrain({ mode, nodes }: ModuleView): boolean {
   );
 }
 
+/** The status report knows nothing of a module whose nodes are all unreachable. */
+function wasLostWhileRunning({ nodes }: ModuleView): boolean {
+  return (
+    nodes.every((each) => !each.isReachable) && nodes.some(({ state }) => isActiveState(state))
+  );
+}
+
 /** That there is no cluster or no module yet. The page explains this in its own words. */
 export function isAboutSetup({ module, steps }: Matter): boolean {
   return !module && steps.some(({ action }) => action?.operation === 'init');
@@ -44,6 +59,12 @@ export function problemsOf(matters: Matter[]): Matter[] {
   return matters.filter(
     (each) => !isAboutSetup(each) && (!each.suspension || each.steps.length > 1),
   );
+}
+
+/** Names the module: "it is stopped on node1" becomes "db is stopped on node1." */
+export function headingOf({ module, what }: Pick<Matter, 'module' | 'what'>): string {
+  if (!module) return sentence(what);
+  return sentence(what.startsWith('it ') ? module + what.slice(2) : `${module}: ${what}`);
 }
 
 export interface Verdict {
@@ -58,6 +79,7 @@ export interface Verdict {
     | 'planned'
     | 'setup'
     | 'silent'
+    | 'heartbeatDown'
     | 'checking'
     | 'well';
   tone: Tone;
@@ -100,6 +122,8 @@ export function verdictOf({ status, modules, disagreements, isStale }: Facts): V
     if (names(idle).every(isBack)) return { key: 'checking', tone: 'info' };
     return about(idle.every((each) => each.known) ? 'down' : 'maybeDown', names(idle));
   }
+  const lost = modules.filter(wasLostWhileRunning);
+  if (lost.length > 0) return about('maybeDown', names(lost));
   if (count === 0 && status.matters.some(isAboutSetup)) return { key: 'setup', tone: 'neutral' };
   if (status.level !== 'well') {
     return { key: count > 0 ? 'attention' : 'planned', tone: 'warning', count };
@@ -107,6 +131,9 @@ export function verdictOf({ status, modules, disagreements, isStale }: Facts): V
   // The next report can take seconds, and the events are already ahead of this one.
   const silent = modules.flatMap(({ nodes }) => nodes.filter((each) => !each.isReachable));
   if (silent.length > 0) return { ...about('silent', nodeNames(silent)), tone: 'warning' };
+  // The report accepts this, because the remaining network is enough for a failover.
+  const weakened = modules.filter((each) => summaryOf(each).key === 'heartbeatDown');
+  if (weakened.length > 0) return { ...about('heartbeatDown', names(weakened)), tone: 'warning' };
   const isCurrent = modules.every((each) => each.report);
   return isCurrent ? { key: 'well', tone: 'success' } : { key: 'checking', tone: 'info' };
 }
