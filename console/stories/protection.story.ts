@@ -25,6 +25,7 @@ async function remedy(page: Page, name: string) {
 
 async function node1Rejoins(page: Page) {
   await node1.powerOn();
+  await node1.safekit('start', '-m', 'notes');
   await shows(page, node1, 'SECOND Ready');
   await shows(page, node2, 'PRIM Ready');
 }
