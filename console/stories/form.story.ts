@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, openConsole, openLab, review, test } from './support';
 import { ModuleForm } from './support/form';
+import { load } from './support/load';
 import { newModule } from './support/modules';
 import { ModuleWizard } from './support/wizard';
 
@@ -86,6 +87,14 @@ test('each field of a mirror explains wrong input', async ({ page }) => {
   expect(xml).toContain(`<macro name="DIRECTORY" value="${lab.replicated}/db"/>`);
   expect(xml).toMatch(/<interface check="off">.*addr="%VIRTUAL_IP%"[^>]* check="off"/s);
   expect(xml).toContain('<!-- A second network for heartbeats and replication:');
+
+  await wizard.showForm();
+  page.on('dialog', (question) => question.accept());
+  await load(page, page.url().replace('/en/', '/fr/'));
+  await expect(form.field('Répertoires répliqués', 'Répertoire', 1)).toHaveAccessibleDescription(
+    /overlap/,
+  );
+  await review(page, 'form-french');
 });
 
 test('a farm has rules, and broken XML has no form', async ({ page }) => {
@@ -110,7 +119,7 @@ test('a farm has rules, and broken XML has no form', async ({ page }) => {
   );
   await wizard.showForm();
   const boot = form.field('Module startup at boot', 'Startup type');
-  await expect(boot).toHaveAccessibleDescription(/'yes'/);
+  await expect(boot).toHaveAccessibleDescription(/'yes'\. Select a value from the list\./);
   await expect(form.field(HEARTBEATS, 'Network')).toHaveValue('lost');
   await expect(form.field(RULES, 'Protocol')).toHaveAccessibleDescription(/'sctp'/);
   await expect(page.getByText(/Line \d+: <rfs> is not allowed in a farm/)).toBeVisible();
@@ -124,4 +133,5 @@ test('a farm has rules, and broken XML has no form', async ({ page }) => {
   await wizard.showForm();
   await expect(form.panel(PROCESSES)).toBeVisible();
   await expect(form.panel(VIPS)).toHaveCount(0);
+  await review(page, 'form-light');
 });

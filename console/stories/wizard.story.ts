@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, openConsole, openLab, review, test, TRANSITION } from './support';
+import { load } from './support/load';
 import { choose, confirm, shows, tile } from './support/monitoring';
 import { editorText, ModuleWizard, setEditorText } from './support/wizard';
 
@@ -41,6 +42,7 @@ async function openFirstStart(page: Page, module: string) {
 test('form and XML are one text, which the product checks', async ({ page }) => {
   await openConsole(page, node1, '/configuration/modules/nothing/config');
   await expect(page.getByRole('alert').filter({ hasText: 'nothing' })).toBeVisible();
+  await review(page, 'wizard-no-module');
 
   await node1.safekit('module', 'install', '-m', 'notes', 'notes.safe');
   const template = await node1.sh(`cat ${XML}`);
@@ -73,9 +75,14 @@ test('form and XML are one text, which the product checks', async ({ page }) => 
   await review(page, 'wizard-xml');
   await editor.press('Tab');
   await expect(findings.getByRole('button').first()).toBeFocused();
+  await editor.press('Control+f');
+  await page.keyboard.type('heart');
+  await review(page, 'wizard-xml-search');
   await wizard.goTo('review');
   await expect(page.getByText('The configuration has errors')).toBeVisible();
   await expect(wizard.button('Save and apply')).toBeDisabled();
+  await expect(wizard.node(node2)).toContainText('until the errors are corrected');
+  await review(page, 'wizard-review-errors');
   await wizard.editXml((xml) => xml.replace('"soon"', '"%TIMEOUT%"'));
   await expect(findings).toContainText('a web request has no environment variables');
   await wizard.editXml((xml) => xml.replace('%TIMEOUT%', '12s'));
@@ -83,6 +90,7 @@ test('form and XML are one text, which the product checks', async ({ page }) => 
   await wizard.goTo('review');
   await wizard.button('Save and check').click();
   await expect(page.getByText('The files are saved on node1 and have no errors.')).toBeVisible();
+  await review(page, 'wizard-checked');
   expect(await node1.sh(`cat ${XML}`)).toBe(
     template
       .replace('10.1.0.126', lab.virtualIp())
@@ -103,6 +111,7 @@ test('a script is added, and the mirror starts for the first time', async ({ pag
     await page.getByLabel('File name').fill(name);
     await expect(wizard.button('Add')).toBeDisabled();
   }
+  await review(page, 'wizard-add-script');
   await wizard.button('Cancel').click();
   await wizard.setScript('update', '#!/bin/sh\r\necho "$3" >"$SAFEUSERVAR/updated"\r\n');
   await wizard.setScript('confcheck', '#!/bin/sh\necho "no licence here"\nexit 1\n');
@@ -113,13 +122,17 @@ test('a script is added, and the mirror starts for the first time', async ({ pag
 
   await wizard.goTo('review');
   await expect(wizard.node(node2)).toContainText('the module is new on this node');
+  await review(page, 'wizard-review-new');
   await wizard.button('Save and apply').click();
   await expect(wizard.node(node2)).toContainText('Not applied');
   await expect(page.getByText('no licence here')).toBeVisible();
   await review(page, 'wizard-refused');
   await wizard.showScript('confcheck');
-  await wizard.confirm('Delete confcheck');
+  await wizard.button('Delete confcheck').click();
+  await review(page, 'wizard-delete-script');
+  await confirm(page, 'Delete confcheck');
   await wizard.apply();
+  await review(page, 'wizard-applied');
   await node2.sh(
     `cd ${APPLIED} && [ -x bin/update -a ! -e bin/confcheck -a -s conf/modulekey.dat ]`,
   );
@@ -148,6 +161,7 @@ test('edits survive a reload, a login and a change by somebody else', async ({ p
   page.on('dialog', (question) => question.accept());
   await wizard.setScript('poststop', '#!/bin/sh\n');
   await wizard.button('Reload').click();
+  await review(page, 'wizard-reload');
   await wizard.button('Discard and reload').click();
   await expect(page.getByRole('tab', { name: 'poststop' })).toBeHidden();
 
@@ -166,11 +180,16 @@ test('edits survive a reload, a login and a change by somebody else', async ({ p
   await wizard.button('Save and apply').click();
   await expect(page.getByText('Nothing was applied, because somebody else')).toBeVisible();
   await review(page, 'wizard-conflict');
+  await wizard.button('Discard my edits').click();
+  await review(page, 'wizard-conflict-discard');
+  await wizard.button('Cancel').click();
   await wizard.button('Merge both changes').click();
   await wizard.goTo('review');
   await expect(wizard.button('Save and check')).toBeDisabled();
   const merged = await wizard.xml();
   expect(merged).toMatch(/Our web.*<<<<<<<.*"6s".*=======.*"7s".*>>>>>>>/s);
+  await editor.press('ArrowRight');
+  await review(page, 'wizard-conflict-overlap');
   await setEditorText(editor, merged.replace(/<<<<<<<.*\n(.*\n)=======\n.*\n>>>>>>>.*\n/, '$1'));
 
   await wizard.goTo('review');
@@ -190,14 +209,21 @@ test('a change that needs a stop waits for it', async ({ page }) => {
   const wizard = await open(page);
   await wizard.goTo('key');
   await page.getByRole('radio', { name: "Use the cluster's key" }).check();
+  await review(page, 'wizard-key-own');
   await wizard.goTo('review');
   await expect(wizard.button('Stop on node1')).toBeVisible();
+  await review(page, 'wizard-needs-secondary-stop');
 
   await wizard.editXml((xml) => xml.replace(lab.virtualIp(), lab.virtualIp(1)));
   await wizard.goTo('review');
-  await expect(wizard.node(node2)).toContainText('This needs a stop of the module.');
+  await expect(wizard.node(node2)).toContainText('The module must be stopped first.');
   await expect(wizard.button('Save and apply')).toBeDisabled();
   await review(page, 'wizard-needs-stop');
+  page.on('dialog', (question) => question.accept());
+  await load(page, page.url().replace('/en/', '/fr/'));
+  await expect(wizard.node(node2)).toContainText('Il faut arrêter le module.');
+  await review(page, 'wizard-french');
+  await load(page, page.url().replace('/fr/', '/en/'));
   await wizard.confirm('Stop notes on all nodes');
   await wizard.apply();
   await node2.sh(`[ ! -e ${APPLIED}/conf/modulekey.dat ]`);
@@ -213,8 +239,10 @@ test('a node that is down gets the configuration when it returns', async ({ page
   await node1.becomes('ALONE Ready');
   await wizard.goTo('review');
   await expect(wizard.node(node2)).toContainText('is unreachable', { timeout: TRANSITION });
+  await review(page, 'wizard-review-node-down');
   await wizard.apply();
   await expect(wizard.node(node2)).toContainText('Not applied yet');
+  await expect(page.getByText('is applied on node1, but not yet on node2.')).toBeVisible();
   await review(page, 'wizard-node-down');
   await node2.powerOn();
   await expect
@@ -229,6 +257,7 @@ test('a first start discards the files of the secondary on request', async ({ pa
   await dialog.getByRole('checkbox', { name: 'Discard the files of node2' }).check();
   await expect(dialog).toContainText('The files of node2 will be lost.');
   await expect(dialog.getByRole('button', { name: 'Start with node1' })).toBeDisabled();
+  await review(page, 'wizard-first-start-discard');
   await dialog.getByLabel('Type “scratch” to confirm').fill('scratch');
   await confirm(page, 'Start with node1 as primary');
   await shows(page, node2, 'SECOND Ready', 'scratch');
@@ -255,4 +284,55 @@ test('a first start while a node is down keeps the files of that node', async ({
   await shows(page, node2, 'SECOND Ready', 'early');
   expect(await node2.sh(`ls ${directory}`)).toBe('from-node1');
   await node2.sh('grep -r from-node2 $SAFEVAR/modules/early/quarantine');
+});
+
+test('a module has no scripts and no changes, and then a request fails', async ({ page }) => {
+  await newMirror('bare');
+  await openConsole(page, node1, '/configuration/modules/bare/config/');
+  const wizard = new ModuleWizard(page);
+  await wizard.goTo('scripts');
+  await expect(page.getByText('The module has no scripts.')).toBeVisible();
+  await review(page, 'wizard-no-scripts');
+  await wizard.goTo('review');
+  await wizard.node(node2).getByRole('checkbox').uncheck();
+  await expect(wizard.node(node1)).toContainText('the module is stopped');
+  await expect(wizard.node(node2)).toContainText('keeps its previous configuration');
+  await review(page, 'wizard-no-changes');
+
+  await page.route('**/config/{validate,impact,files/**}', (route) => route.abort());
+  await wizard.editXml((xml) => xml.replace('12s', '13s'));
+  await expect(page.getByText('Not checked')).toBeVisible();
+  await review(page, 'wizard-unchecked');
+  await wizard.goTo('review');
+  await expect(page.locator('.sk-wizard').getByRole('alert')).toBeVisible();
+  await expect(wizard.node(node1)).toContainText('The effect on this node is unknown.');
+  await review(page, 'wizard-review-failed');
+  await wizard.button('Save and apply').click();
+  await expect(page.getByText('Your edits are still here')).toBeVisible();
+  await review(page, 'wizard-not-saved');
+});
+
+test('files that cannot be edited, reloaded or applied are explained', async ({ page }) => {
+  await node1.sh('cp /bin/true $SAFE/modules/bare/bin/start_prim');
+  await openConsole(page, node1, '/configuration/modules/bare/config/');
+  const wizard = new ModuleWizard(page);
+  await wizard.goTo('scripts');
+  await expect(page.getByText('start_prim cannot be edited here')).toBeVisible();
+  await expect(page.getByText('will not run until userconfig.xml has a <user/>')).toBeVisible();
+  await page.route('**/modules/bare/config', (route) => route.abort());
+  await wizard.button('Reload').click();
+  await expect(page.locator('.sk-wizard').getByRole('alert')).toBeVisible();
+  await review(page, 'wizard-not-editable');
+  await page.unrouteAll();
+
+  await wizard.editXml((xml) => xml.replace('12s', 'soon'));
+  await wizard.goTo('review');
+  await wizard.button('Save and check').click();
+  await expect(page.getByText('Your files are saved on node1.')).toBeVisible();
+  await review(page, 'wizard-check-failed');
+
+  await wizard.setXml('<safe>\n<service ');
+  await page.keyboard.press('Control+Space');
+  await expect(page.getByRole('option', { name: /^mode/ })).toBeVisible();
+  await review(page, 'wizard-completion');
 });

@@ -43,7 +43,7 @@ export function FindingItems({ findings, isAtField, component, onSelect }: Props
         )}
         {what}{' '}
         <span className="sk-finding-advice">
-          {why} {correction && t('hint', { correction })}
+          {why} {correction && <span className="sk-finding-hint">{t('hint', { correction })}</span>}
         </span>
       </HelperTextItem>
     );

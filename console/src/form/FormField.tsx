@@ -44,7 +44,12 @@ export function FormField({ editing, row, field, explained }: Props) {
   const { module } = editing;
   const binding = useBinding(editing, row, field);
   const { value, macro } = binding;
-  const findings = atField(editing.findings, row, field);
+  // The product expects the XML's values, which a list shows under other names.
+  const findings = atField(editing.findings, row, field).map((finding) =>
+    Array.isArray(field.input) && finding.why.startsWith('expected:')
+      ? { ...finding, why: t('chooseListed') }
+      : finding,
+  );
   const invalid = findings.some(({ severity }) => severity === 'ERROR');
   const isMacro = row.name === 'macro';
   const label = isMacro ? macroName(row) : t(`fields.${field.key}.label`);

@@ -45,6 +45,7 @@ export function ModuleForm({ text, onChange, findings: reported }: Props) {
           component="h2"
           title={t('otherFindings')}
         >
+          {isRefused && <p>{t('otherErrors')}</p>}
           <FindingList findings={others} />
         </Alert>
       )}

@@ -1,4 +1,4 @@
-import { Alert, AlertActionLink } from '@patternfly/react-core';
+import { Alert, Button } from '@patternfly/react-core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { TextDiff } from '../editor/TextDiff';
@@ -52,20 +52,18 @@ function Conflict({ editing: { draft, saved, setDraft }, edit }: { editing: Edit
       role="alert"
       component="p"
       title={t(exists(theirs) ? 'conflict.changed' : 'conflict.deleted', { file })}
-      actionLinks={
-        <>
-          {canMerge && (
-            <AlertActionLink onClick={() => setDraft(withMerge(draft, saved, edit))}>
-              {t(exists(theirs) ? 'conflict.merge' : 'conflict.keep')}
-            </AlertActionLink>
-          )}
-          <AlertActionLink onClick={() => setDiscarding(true)}>
-            {t('conflict.discard')}
-          </AlertActionLink>
-        </>
-      }
     >
       <p className="sk-wizard-advice">{t('conflict.nothingLost')}</p>
+      <div className="sk-wizard-choices sk-wizard-advice">
+        {canMerge && (
+          <Button size="sm" onClick={() => setDraft(withMerge(draft, saved, edit))}>
+            {t(exists(theirs) ? 'conflict.merge' : 'conflict.keep')}
+          </Button>
+        )}
+        <Button size="sm" variant="secondary" onClick={() => setDiscarding(true)}>
+          {t('conflict.discard')}
+        </Button>
+      </div>
       {theirs.text !== undefined && (
         <>
           <p>

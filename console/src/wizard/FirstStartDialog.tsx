@@ -53,6 +53,7 @@ export function FirstStartDialog({ module, onClose }: { module: string; onClose:
                 key={each.node}
                 id={`${id}-${each.node}`}
                 name={id}
+                className="sk-wizard-primary"
                 label={each.node}
                 description={<Contents of={each} />}
                 isChecked={each === primary}

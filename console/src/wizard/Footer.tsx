@@ -26,11 +26,13 @@ export function Footer({ editing, plan, submission, reload }: Props) {
   const { activeStep, goToNextStep, goToPrevStep } = useWizardContext();
   const step = activeStep.id;
   const isEditing = step !== 'review' && step !== 'result';
+  const mustGoBack =
+    step === 'result' && submission.error && conflicts(editing.draft, editing.saved).length === 0;
   return (
     <WizardFooterWrapper>
       <div className="sk-wizard-buttons">
         <Button
-          variant={step === 'result' && submission.error ? 'primary' : 'secondary'}
+          variant={mustGoBack ? 'primary' : 'secondary'}
           isDisabled={step === 'configuration' || submission.isPending}
           onClick={goToPrevStep}
         >

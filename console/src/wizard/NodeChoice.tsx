@@ -43,7 +43,10 @@ export function NodeChoice({ module, layout, plan }: Props) {
     if (plan.down.includes(node)) return <Line variant="warning" text={t('impact.down')} />;
     const impact = plan.impact.data?.nodes.find((each) => each.node === node);
     if (impact) return <Impact impact={impact} known={plan.impact.data?.validation.findings} />;
-    return plan.impact.isPending && <Spinner size="md" aria-label={t('impact.asking', { node })} />;
+    if (plan.impact.isPending)
+      return <Spinner size="md" aria-label={t('impact.asking', { node })} />;
+    if (plan.obstacle === 'errors') return <p>{t('impact.invalid')}</p>;
+    return <Line variant="warning" text={t('impact.UNKNOWN')} />;
   };
   if (!layout.node) {
     return (

@@ -5,6 +5,7 @@ import { useStatus } from '../live/hooks';
 import { ErrorAlert } from '../ui/ErrorAlert';
 import { formatList } from '../ui/format';
 import { Output } from '../ui/Output';
+import { conflicts } from './draft';
 import { NodeRow } from './NodeRow';
 import { linesOfNode } from './plan';
 import { StartOffer } from './StartOffer';
@@ -22,7 +23,7 @@ export function ResultStep({ editing, submission }: Props) {
   return (
     <>
       <div role="status" className="sk-wizard-stack">
-        <Verdict module={module} submission={submission} />
+        <Verdict editing={editing} submission={submission} />
       </div>
       {job && (
         <ul className="sk-wizard-nodes">
@@ -36,7 +37,7 @@ export function ResultStep({ editing, submission }: Props) {
   );
 }
 
-function Verdict({ module, submission }: { module: string; submission: Submission }) {
+function Verdict({ editing: { module, draft, saved }, submission }: Props) {
   const { t } = useTranslation('wizard');
   const node = useStatus().data?.node;
   const { variables, data, error, isSaved, job } = submission;
@@ -46,7 +47,9 @@ function Verdict({ module, submission }: { module: string; submission: Submissio
     </Alert>
   );
   if (error instanceof OutdatedError) {
-    return say('warning', t('result.outdated', { module }), t('result.outdatedAdvice'));
+    // A conflict, which is shown below, must be resolved before going back.
+    const advice = conflicts(draft, saved).length > 0 ? undefined : t('result.outdatedAdvice');
+    return say('warning', t('result.outdated', { module }), advice);
   }
   if (error) {
     return (
@@ -59,8 +62,10 @@ function Verdict({ module, submission }: { module: string; submission: Submissio
   }
   if (data?.exported) {
     const { applied, offline } = data.exported;
-    const title = t('result.applied', { module, nodes: formatList(applied) });
-    return say(offline.length > 0 ? 'warning' : 'success', title);
+    const names = { module, nodes: formatList(applied), offline: formatList(offline) };
+    return offline.length > 0
+      ? say('warning', t('result.appliedPartly', names))
+      : say('success', t('result.applied', names));
   }
   if (data?.check) {
     const { refusal, diagnostics = [] } = data.check;

@@ -19,6 +19,7 @@ export function ReviewStep({ editing, plan }: { editing: Editing; plan: Plan }) 
   const { t } = useTranslation('wizard');
   const { module, draft } = editing;
   const findings = plan.impact.data?.validation.findings ?? [];
+  const hasOnlyNotices = findings.every(({ severity }) => severity === 'NOTICE');
   const hasScriptEdits = draft.edits.some(({ base }) => base.name.startsWith('bin/'));
   return (
     <>
@@ -39,7 +40,9 @@ export function ReviewStep({ editing, plan }: { editing: Editing; plan: Plan }) 
       {plan.impact.error && <ErrorAlert error={plan.impact.error} onRetry={plan.impact.refetch} />}
       {findings.length > 0 && (
         <section>
-          <Title headingLevel="h3">{t('review.findings')}</Title>
+          <Title headingLevel="h3">
+            {t(hasOnlyNotices ? 'review.notices' : 'review.findings')}
+          </Title>
           <FindingList findings={findings} />
           {hasScriptEdits && <p className="sk-subtle">{t('review.savedScripts')}</p>}
         </section>

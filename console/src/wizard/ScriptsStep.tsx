@@ -1,6 +1,6 @@
 import { Alert, Button, Flex, FlexItem, Label, Tab, Tabs } from '@patternfly/react-core';
 import PlusIcon from '@patternfly/react-icons/dist/esm/icons/plus-circle-icon';
-import { useEffect, useRef, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { CodeEditor } from '../editor/CodeEditor';
 import { ConfirmDialog } from '../ui/ConfirmDialog';
@@ -19,12 +19,6 @@ export function ScriptsStep({ editing }: { editing: Editing }) {
     scripts.find((name) => edited.includes('bin/' + name)),
   );
   const [isAdding, setAdding] = useState(false);
-  const tabs = useRef<HTMLDivElement>(null);
-  useEffect(() => {
-    // An added script may lie beyond the tabs that fit on the screen.
-    const tab = tabs.current?.querySelector('[role=tab][aria-selected=true]');
-    tab?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
-  }, [chosen]);
   const service = serviceOf(xml);
   return (
     <>
@@ -40,12 +34,10 @@ export function ScriptsStep({ editing }: { editing: Editing }) {
         <Alert variant="warning" isInline component="p" title={t('scripts.noUser')} />
       )}
       {scripts.length > 0 && (
-        <div ref={tabs}>
+        <div>
           <Tabs
             aria-label={t('scripts.list')}
-            backScrollAriaLabel={t('scripts.scrollBack')}
-            forwardScrollAriaLabel={t('scripts.scrollForward')}
-
+            className="sk-wizard-scripts"
             activeKey={scripts.find((name) => name === chosen) ?? scripts[0]}
             onSelect={(_, name) => setChosen(String(name))}
             mountOnEnter

@@ -25,7 +25,7 @@ test.each([
   ["safe/service/rfs/replicated is added with '/srv'", 'Replicated directories: “/srv” is added.'],
   ['safe/service/check/ping is removed', 'Ping checkers: an entry is removed.'],
   ["safe/service/vhost is added with '<vhost>'", '<vhost> is added.'],
-  ['the key changes', 'the key changes.'],
+  ['the key changes', 'The key changes.'],
 ])('%s', (reported, shown) => {
   expect(describeChange(reported, i18next.getFixedT('en', ['wizard', 'form']))).toBe(shown);
 });

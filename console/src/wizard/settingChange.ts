@@ -1,6 +1,6 @@
 import type { TFunction } from 'i18next';
 import { MODES, panelsOf } from '../form/panels';
-import { sentence } from '../ui/text';
+import { capitalized, sentence } from '../ui/text';
 
 type Translate = TFunction<['wizard', 'form']>;
 
@@ -12,7 +12,7 @@ const CHANGE =
 /** Rewords "safe/service/rfs@async changes from…" with the form's labels. Other texts stay. */
 export function describeChange(text: string, t: Translate): string {
   const { path, attribute, before, after, added } = CHANGE.exec(text)?.groups ?? {};
-  if (!path) return sentence(text);
+  if (!path) return sentence(capitalized(text));
   const [element, parent] = path.split('/').reverse();
   const panel = PANELS.find((each) => each.element === (element === 'to' ? parent : element));
   const title = panel && t(`form:panels.${panel.key}.title`);
