@@ -105,8 +105,9 @@ final class WebEntrance implements HttpHandler, AutoCloseable {
                         : """
                         <!doctype html>
                         <html lang="en"><meta name="viewport" content="width=device-width">
+                        <meta name="color-scheme" content="light dark">
                         <title>%1$s</title>
-                        <body style="font-family:sans-serif;max-width:40rem;margin:4rem auto">
+                        <body style="font-family:sans-serif;max-width:40rem;margin:4rem auto;padding:0 1rem">
                         <h1>%1$s</h1>
                         <p>%2$s:</p>
                         <pre>%3$s</pre>

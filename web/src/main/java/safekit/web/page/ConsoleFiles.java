@@ -53,7 +53,7 @@ public final class ConsoleFiles {
 
     private static final String MISSING =
             """
-            <p role="alert">The web console is not installed on this node: the web service cannot read web/console/index.html in SafeKit's directory.</p>
+            <div role="alert"><p>The web console is not installed on this node.</p><p>The web service cannot read web/console/index.html in SafeKit's directory.</p></div>
             <p>Reinstall the package, or run <code>make dist</code> in a source tree. The <a href="%sswagger-ui">REST API</a> works without the console.</p>
             """;
 

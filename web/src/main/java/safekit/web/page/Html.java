@@ -2,7 +2,9 @@ package safekit.web.page;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.eclipse.jetty.util.StringUtil;
+import safekit.api.Problem;
 import safekit.web.http.Exchange;
 
 /** The frame that all pages share. */
@@ -24,6 +26,17 @@ final class Html {
             escaped[i] = StringUtil.sanitizeXmlString(texts[i]);
         }
         return template.formatted(escaped);
+    }
+
+    /** What has failed, why, and what to do, as the console shows it. */
+    static String alert(Problem problem) {
+        var html = new StringBuilder("<div role=\"alert\">\n");
+        for (String part : List.of(problem.message(), problem.cause(), problem.advice().strip())) {
+            if (!part.isEmpty()) {
+                html.append(fill("<p>%s</p>\n", part.matches("(?s).*[.?!]") ? part : part + "."));
+            }
+        }
+        return html + "</div>\n";
     }
 
     static void send(Exchange exchange, int status, String title, String content)

@@ -153,16 +153,11 @@ public final class Logins {
     private static void showPage(
             Exchange exchange, String next, String name, @Nullable HttpProblem problem)
             throws IOException {
-        String alert =
-                problem == null
-                        ? ""
-                        : Html.fill(
-                                "<p role=\"alert\">Login failed: %s</p>\n",
-                                problem.problem().text());
+        String alert = problem == null ? "" : Html.alert(problem.problem());
         String form =
                 exchange.settings().login() == WebSettings.Login.OPENID
                         ? Html.fill(
-                                "<p><a href=\"%s\">Log in with your identity provider</a></p>\n",
+                                "<a class=\"button\" href=\"%s\">Log in with your identity provider</a>\n",
                                 exchange.link(OPENID_PATH + "?next=" + Urls.encode(next)))
                         : Html.fill(FORM, exchange.link("/login"), next, name);
         Html.send(exchange, problem == null ? 200 : problem.status(), "Log in", alert + form);

@@ -21,12 +21,14 @@ public final class Pages {
             """
             <h2>API keys</h2>
             <p id="message" role="status"></p>
-            <table>
+            <table hidden>
             <thead><tr><th>Name</th><th>Role</th><th>Actions</th></tr></thead>
             <tbody id="keys"></tbody>
             </table>
+            <p id="none" hidden>There are no API keys.</p>
             <form id="create">
-            <label>Name <input id="name" required></label>
+            <h3>Create a key</h3>
+            <label>Name <input id="name" autocapitalize="none" required></label>
             <label>Role <select id="role"><option>Monitor</option><option>Control</option><option>Admin</option></select></label>
             <button>Create key</button>
             </form>
@@ -50,6 +52,19 @@ public final class Pages {
         } else {
             StaticFiles.serve(exchange, path);
         }
+    }
+
+    /** Shows the problem to a browser, and throws it for any other client. */
+    public static void report(Exchange exchange, HttpProblem problem)
+            throws HttpProblem, IOException {
+        if (!Html.isWanted(exchange) || exchange.hasResponded()) {
+            throw problem;
+        }
+        String link =
+                Html.fill(
+                        "<a class=\"button\" href=\"%s\">Open the console</a>\n",
+                        exchange.link("/console/"));
+        Html.send(exchange, problem.status(), "Error", Html.alert(problem.problem()) + link);
     }
 
     private void sendMetrics(Exchange exchange) throws HttpProblem, IOException {

@@ -34,6 +34,15 @@ final class Site {
             api.serve(exchange, segments.subList(API.size(), segments.size()));
             return;
         }
+        try {
+            servePage(exchange, segments);
+        } catch (HttpProblem problem) {
+            Pages.report(exchange, problem);
+        }
+    }
+
+    private void servePage(Exchange exchange, List<String> segments)
+            throws HttpProblem, IOException {
         if (!segments.isEmpty() && segments.getFirst().equals("console")) {
             console.serve(exchange, segments.subList(1, segments.size()));
             return;

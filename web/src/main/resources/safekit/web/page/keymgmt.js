@@ -18,12 +18,19 @@ const report = (message, result) => [message, ...(result.diagnostics ?? [])].joi
 /** Runs an action, shows the message that it returns, and reloads the list. */
 async function run(action) {
   try {
-    const message = await action();
-    element("message").textContent = message;
-    element("keys").replaceChildren(...(await request("GET")).keys.map(row));
+    show(await action(), false);
+    const { keys } = await request("GET");
+    element("keys").replaceChildren(...keys.map(row));
+    element("keys").parentElement.hidden = keys.length === 0;
+    element("none").hidden = keys.length > 0;
   } catch (error) {
-    element("message").textContent = "Error: " + error.message;
+    show("Error: " + error.message, true);
   }
+}
+
+function show(message, isError) {
+  element("message").textContent = message;
+  element("message").classList.toggle("error", isError);
 }
 
 function button(label, action) {
@@ -36,7 +43,7 @@ function button(label, action) {
 function row(key) {
   const result = document.createElement("tr");
   result.insertCell().textContent = key.name;
-  result.insertCell().textContent = key.role;
+  result.insertCell().textContent = key.role[0] + key.role.slice(1).toLowerCase();
   result.insertCell().append(
     button("Copy to all nodes", async () => {
       return report(`The key ${key.name} was sent.`, await request("POST", "push", key.name));
@@ -55,7 +62,8 @@ element("create").addEventListener("submit", (event) => {
   event.preventDefault();
   run(async () => {
     const key = await request("POST", element("role").value, element("name").value);
-    return `Copy this token now, because it cannot be shown again: ${key.token}`;
+    element("name").value = "";
+    return `Copy this token now, because it cannot be shown again:\n${key.token}`;
   });
 });
 

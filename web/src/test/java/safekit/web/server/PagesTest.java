@@ -222,6 +222,15 @@ class PagesTest extends ServiceTestBase {
     }
 
     @Test
+    void a_browser_gets_errors_as_a_page_except_from_the_api() throws Exception {
+        var page = service.get("/no/page", "Accept", "text/html");
+        assertThat(page.statusCode()).isEqualTo(404);
+        assertThat(page.body()).contains("<p>there is no such page.</p>", "href=\"../console/\"");
+        problem(service.get("/no/page"), 404, Code.NOT_FOUND);
+        problem(service.get(API + "/no/page", "Accept", "text/html"), 404, Code.NOT_FOUND);
+    }
+
+    @Test
     void metrics_need_a_credential() throws Exception {
         daemon.on("metrics", call -> call.fail(Problem.of(Code.UNAUTHENTICATED, "unknown key")));
         problem(service.get("/metrics", "Authorization", "Bearer k"), 401, Code.UNAUTHENTICATED);
