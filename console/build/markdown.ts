@@ -69,6 +69,9 @@ export function convert(markdown: string, file: string): Converted {
     `<img src="image:${page.images.push(resolve(dirname(file), href)) - 1}" alt="${escape(text)}">`;
   // The manual has no HTML, but it mentions XML elements.
   renderer.html = ({ text }) => (text.startsWith('<!--') ? '' : escape(text));
+  // A line must not break between an option and its hyphen.
+  renderer.codespan = ({ text }) =>
+    `<code>${escape(text).replace(/(?<![^\s[|])--?\w+/g, '<span class="sk-option">$&</span>')}</code>`;
   // What scrolls must be reachable with the keyboard.
   renderer.code = ({ text }) => `<pre tabindex="0"><code>${escape(text)}</code></pre>`;
   renderer.table = function (table: Tokens.Table) {

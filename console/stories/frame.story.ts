@@ -34,6 +34,7 @@ test('the frame works with the keyboard, on a phone and in French', async ({ pag
 
   await page.setViewportSize({ width: 390, height: 844 });
   await button(page, 'Navigation menu').click();
+  await review(page, 'navigation');
   await link(page, 'Users and API keys').click();
   await expect(heading(page)).toHaveText('Users and API keys');
   await expect(heading(page)).toBeFocused();
@@ -48,6 +49,8 @@ test('the frame works with the keyboard, on a phone and in French', async ({ pag
   await button(page, 'Menu de l’utilisateur admin').click();
   await button(page, 'Système').click();
   await review(page, 'french');
+  await page.keyboard.press('Escape');
+  await review(page, 'users-french');
   await page.goto(node1.origin);
   await expect(page).toHaveURL(node1.url('/monitoring', 'fr'));
 });
@@ -65,11 +68,17 @@ test('Help opens the manual, whose links and anchors work', async ({ page, conte
   await review(manual, 'manual');
 
   await link(manual, 'Manual').first().click();
+  await expect(heading(manual)).toHaveText('SafeKit manual');
+  await review(manual, 'manual-index');
   await link(manual, 'Status').click();
   await expect(manual).toHaveURL(node1.url('/manual/status'));
   await expect(heading(manual)).toBeInViewport();
+  await manual.goto(node1.url('/manual/split-brain'));
+  await expect(manual.getByRole('table').first()).toBeVisible();
+  await review(manual, 'manual-tables');
   await manual.goto(node1.url('/manual/constructor'));
   await expect(heading(manual)).toHaveText('Page not found');
+  await review(manual, 'manual-missing');
 });
 
 test('an Admin manages users and API keys', async ({ page }) => {
@@ -88,12 +97,14 @@ test('an Admin manages users and API keys', async ({ page }) => {
   await button(page, 'Add the user').click();
   await button(page, 'Change role (alice@example.com)').click();
   await dialog.getByRole('radio', { name: 'Control' }).check();
+  await review(page, 'change-role');
   await button(page, 'Change the role').click();
   await expect(page.getByRole('row', { name: 'alice@example.com' })).toContainText('Control');
   expect(await node2.safekit('user', 'list')).toMatch(/alice@example.com +Control/);
   await button(page, 'Change password (alice@example.com)').click();
   await dialog.getByLabel('New password').fill('second password');
   await dialog.getByLabel('Repeat the password').fill('second password');
+  await review(page, 'change-password');
   await button(page, 'Change the password').click();
   await expect(page.getByText('The password of alice@example.com was changed')).toBeVisible();
   await expect(page.getByRole('alert')).toHaveClass(/pf-m-success/);
@@ -102,6 +113,11 @@ test('an Admin manages users and API keys', async ({ page }) => {
 
   await button(page, 'Create an API key').click();
   await dialog.getByLabel('Name').fill('prometheus');
+  await node2.safekit('apikey', 'create', 'Monitor', 'prometheus');
+  await button(page, 'Create the key').click();
+  await expect(dialog.getByRole('alert')).toContainText('prometheus');
+  await review(page, 'create-key-refused');
+  await node2.safekit('apikey', 'delete', 'prometheus');
   await button(page, 'Create the key').click();
   const token = await dialog.locator('[data-token] code').innerText();
   expect(await statusWithToken(token)).toBe('200');
@@ -112,10 +128,12 @@ test('an Admin manages users and API keys', async ({ page }) => {
   await review(page, 'users');
 
   await button(page, 'Delete (prometheus)').click();
+  await review(page, 'delete-key');
   await button(page, 'Delete prometheus').click();
   await expect(page.getByText('There are no API keys')).toBeVisible();
   expect(await statusWithToken(token)).toBe('401');
   await button(page, 'Remove (alice@example.com)').click();
+  await review(page, 'remove-user');
   await button(page, 'Remove alice@example.com').click();
   await expect(page.getByText('The user alice@example.com was removed')).toBeVisible();
   expect(await node2.safekit('user', 'list')).not.toContain('alice');
@@ -152,15 +170,24 @@ test('all pages work below the path of nginx', async ({ page, context }) => {
     await button(page, 'Execute').click();
     await expect(operation.locator('.live-responses-table')).toContainText('"node": "node1"');
 
+    await page.goto(`${base}no/such/page`);
+    await expect(page.getByRole('alert')).toContainText('no such page');
+    await review(page, 'service-not-found');
+
     await context.clearCookies();
     await page.goto(`${base}keymgmt/keymgmt.html`);
+    await review(page, 'service-login');
     await page.getByLabel('User name').fill(lab.admin.name);
     await page.getByLabel('Password').fill(lab.admin.password);
     await button(page, 'Log in').click();
+    await page.getByLabel('Name').fill('two words');
+    await button(page, 'Create key').click();
+    await expect(page.getByRole('status')).toContainText('Error');
+    await review(page, 'keymgmt-refused');
     await page.getByLabel('Name').fill('backup');
     await button(page, 'Create key').click();
     await expect(page.getByRole('status')).toContainText('Copy this token now');
-    const token = (await page.getByRole('status').innerText()).split(' ').at(-1) ?? '';
+    const token = (await page.getByRole('status').innerText()).split('\n').at(-1) ?? '';
     expect(await statusWithToken(token)).toBe('200');
     await review(page, 'keymgmt');
     page.once('dialog', (question) => question.accept());
@@ -212,4 +239,18 @@ test('the console reports a lost node, and an upgrade after its return', async (
   }
   await button(page, 'Reload the page').first().click();
   await expect(heading(page)).toHaveText('SafeKit manual');
+});
+
+test('a change of the users names the node that has missed it', async ({ page }) => {
+  await lab.addUser('bob', 'Monitor');
+  await openConsole(page, node1, '/configuration/users');
+  await node2.powerOff();
+  await button(page, 'Remove (bob)').click();
+  await button(page, 'Remove bob').click();
+  await expect(page.getByRole('alert').filter({ hasText: 'bob was removed' })).toContainText(
+    'node2',
+  );
+  await review(page, 'users-node-down');
+  await node2.powerOn();
+  await node2.safekit('start', '-m', 'notes');
 });

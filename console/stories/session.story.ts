@@ -30,6 +30,7 @@ test('a login keeps the page that was asked for, and a logout ends it', async ({
   await webServiceAnswers(page, node1);
   await page.goto(`${node1.origin}/console/manual/web-users#sessions`);
   await expect(heading(page)).toHaveText('SafeKit on node1');
+  await review(page, 'login-empty');
   await submitLogin(page, { name: 'admin', password: 'not the password' });
   await expect(page.getByRole('alert')).toContainText('The user name or password is wrong.');
   await review(page, 'login');
@@ -56,6 +57,7 @@ for (const role of ['Monitor', 'Control', 'Admin'] as const) {
     await expect(
       page.getByRole('navigation', { name: 'Main navigation' }).getByRole('link'),
     ).toHaveText(['Monitoring', ...configuration, 'Manual']);
+    if (role === 'Control') await review(page, 'role-control');
     await userMenu(page, user.name).click();
     await expect(page.getByText(`Role: ${role}`)).toBeVisible();
     if (role === 'Monitor') await review(page, 'role-monitor');
@@ -71,6 +73,7 @@ test('an idle session expires in spite of polling, and the edit survives', async
   await button(page, 'Stay logged in').click();
   await expect(page.getByText('Your session is about to expire')).toBeHidden();
   await expect(page.getByText('Your session is about to expire')).toBeVisible();
+  await review(page, 'session-expiring');
   const dialog = page.getByRole('dialog', { name: 'Your session has ended' });
   await expect(dialog).toBeVisible();
   await page.keyboard.press('Escape');
@@ -92,7 +95,15 @@ test('a user of an LDAP directory logs in with the same form', async ({ page }) 
     await submitLogin(page, lena);
     await userMenu(page, 'lena').click();
     await expect(page.getByText('Role: Control')).toBeVisible();
+    await button(page, 'Log out').click();
+    await node1.sh('sed -i s/cn=operators/cn=others/ $SAFE/web/conf/httpd.conf');
+    await submitLogin(page, lena);
+    await expect(page.getByRole('alert')).toContainText('lena has no role');
+    await review(page, 'ldap-no-role');
   });
+  await submitLogin(page, lena);
+  await expect(page.getByRole('alert')).toContainText('Credentials cannot be checked');
+  await review(page, 'ldap-down');
 });
 
 test('a second OpenID login uses another tab, so an open dialog stays', async ({ page }) => {
@@ -101,17 +112,39 @@ test('a second OpenID login uses another tab, so an open dialog stays', async ({
     const method = () => page.request.get(`${node1.origin}/login`).then((answer) => answer.text());
     await expect.poll(method).toContain('identity provider');
     await page.goto(node1.url('/configuration/users'));
+    await expect(provider).toBeVisible();
+    await review(page, 'openid-login');
     await provider.click();
     await expect(page.getByText('You did not log in as one of these users')).toBeVisible();
+    await review(page, 'openid-users');
     await button(page, 'Create an API key').click();
     await page.getByRole('textbox', { name: 'Name' }).fill('half-typed');
 
     await expect(await page.request.post(`${node1.origin}/logout`)).toBeOK();
     await expect(provider).toBeVisible();
+    await review(page, 'openid-session-ended');
     await page.keyboard.press('Escape');
     await provider.click();
     await expect(page.getByText('Your session has ended')).toBeHidden();
     await expect(page.getByRole('textbox', { name: 'Name' })).toHaveValue('half-typed');
     await expect.poll(() => page.context().pages().length).toBe(1);
   });
+});
+
+test('a failed OpenID login gives the cause, and offers another attempt', async ({ page }) => {
+  const provider = page.getByRole('link', { name: 'Log in with your identity provider' });
+  await withOpenId(node1, async () => {
+    await node1.sh('sed -i s/SKAdmin/Others/ $SAFE/web/conf/httpd.conf');
+    const method = () => page.request.get(`${node1.origin}/login`).then((answer) => answer.text());
+    await expect.poll(method).toContain('identity provider');
+    await page.goto(node1.url());
+    await provider.click();
+    await expect(page.getByRole('alert')).toContainText('ann has no role');
+    await review(page, 'openid-no-role');
+  });
+  // The node keeps the provider's metadata until the settings change.
+  await node1.sh('sed -i s/Others/SKAdmin/ $SAFE/web/conf/httpd.conf');
+  await provider.click();
+  await expect(page.getByRole('alert')).toContainText('credentials cannot be checked');
+  await review(page, 'openid-down');
 });

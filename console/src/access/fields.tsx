@@ -17,15 +17,17 @@ interface FieldProps {
   onChange: (value: string) => void;
   hint?: string;
   fault?: string;
+  /** More typing may fix the fault, so it is not shown before the user has left the field. */
+  isIncomplete?: boolean;
   isPassword?: boolean;
   autoFocus?: boolean;
 }
 
-function Field({ label, value, onChange, hint, fault, isPassword, autoFocus }: FieldProps) {
+function Field(props: FieldProps) {
+  const { label, value, onChange, hint, fault, isIncomplete, isPassword, autoFocus } = props;
   const id = useId();
-  // The first characters of a password are always too few.
   const [wasLeft, setLeft] = useState(false);
-  const shownFault = value !== '' && (wasLeft || !isPassword) ? fault : undefined;
+  const shownFault = value !== '' && (wasLeft || !isIncomplete) ? fault : undefined;
   return (
     <FormGroup label={label} fieldId={id}>
       <TextInput
@@ -87,13 +89,14 @@ export function usePasswordFields({ autoFocus = false } = {}) {
         label={t('password.label')}
         hint={t('password.hint')}
         fault={fault && t(`password.${fault}`)}
+        isIncomplete={fault === 'short'}
         value={value}
         onChange={setValue}
       />
       <Field
         isPassword
         label={t('password.repeat')}
-        hint={value.startsWith(repeated) ? undefined : t('password.differs')}
+        isIncomplete={value.startsWith(repeated)}
         fault={repeated === value ? undefined : t('password.differs')}
         value={repeated}
         onChange={setRepeated}

@@ -53,7 +53,7 @@ export function TokenDialog({ created, onClose }: { created: NewKey; onClose: ()
   const { t } = useTranslation('access');
   const example = `curl --cacert cacert.crt -H "Authorization: Bearer $TOKEN" ${commandLine(apiUrl('/status'))}`;
   return (
-    <Modal isOpen variant="small" aria-labelledby="token-title">
+    <Modal isOpen className="sk-confirm" variant="small" aria-labelledby="token-title">
       <ModalHeader title={t('token.title', { name: created.name })} labelId="token-title" />
       <ModalBody>
         <Content component="p">{t('token.once')}</Content>

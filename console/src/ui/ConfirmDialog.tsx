@@ -33,6 +33,11 @@ interface Props {
   onClose: () => void;
 }
 
+/** The body of a long dialog scrolls, while its buttons stay in view. */
+function reveal(element: HTMLElement | null) {
+  element?.scrollIntoView({ block: 'nearest' });
+}
+
 export function ConfirmDialog(props: Props) {
   const { command, typeToConfirm, onClose } = props;
   const { t } = useTranslation();
@@ -82,7 +87,11 @@ export function ConfirmDialog(props: Props) {
               />
             </FormGroup>
           )}
-          {action.error && <ErrorAlert error={action.error} />}
+          {action.error && (
+            <div ref={reveal}>
+              <ErrorAlert error={action.error} />
+            </div>
+          )}
         </Form>
       </ModalBody>
       <ModalFooter>

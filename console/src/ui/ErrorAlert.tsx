@@ -46,6 +46,8 @@ function Message({ error }: { error: Error }) {
 }
 
 function Details({ error }: { error: Error }) {
+  const { t } = useTranslation();
+  if (error instanceof ConnectionError) return <p>{t('noConnectionAdvice')}</p>;
   if (!(error instanceof ApiError)) return null;
   const { cause, advice, nextSteps } = error.problem;
   return (

@@ -3,10 +3,15 @@ export function sentence(text: string): string {
   return /[.?!:]$/.test(text) ? text : text + '.';
 }
 
-const COMMON_WORD =
-  /^(the|an?|this|that|there|its?|no|nothing|only|if|cannot|first|run|use|see|check|choose|correct|change|give|start|stop|try|wait|add|remove)\s/;
+const COMMON_WORDS = new Set(
+  `a add an apply ask assign both cannot change check choose close compare configure copy correct
+  create credentials every first fix give if it its keep leave log logins name no nobody nothing on
+  only other remove review run see send set start stop take that the there this to too try use user
+  verify wait with without write wrong`.split(/\s+/),
+);
 
 /** Begins a message of the product with a capital, unless its first word may be a name. */
 export function capitalized(text: string): string {
-  return text.replace(COMMON_WORD, (word) => word.charAt(0).toUpperCase() + word.slice(1));
+  const [first = ''] = text.split(/\s/);
+  return COMMON_WORDS.has(first) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
 }
