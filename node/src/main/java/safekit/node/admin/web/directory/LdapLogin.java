@@ -213,14 +213,14 @@ public final class LdapLogin {
                 if (!isMissing(e)) {
                     throw e;
                 }
-                cause.append(", and the directory has no group ")
+                cause.append(", and the directory lacks the group in Define ")
                         .append(LdapSettings.defineOf(group.getKey()));
             }
         }
         throw Failures.withoutRole(
                 name,
                 cause.toString(),
-                "add the user to admingroup, controlgroup or monitorgroup of httpd.conf");
+                "add the user to the admingroup, controlgroup or monitorgroup defined in httpd.conf");
     }
 
     private static boolean namesGroup(SearchResultEntry entry, DN group) throws LDAPException {

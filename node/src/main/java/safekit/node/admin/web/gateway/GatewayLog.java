@@ -58,6 +58,10 @@ final class GatewayLog {
         return new CommandFailed(
                         code == Code.UNREACHABLE ? code : Code.FAILED,
                         "credentials cannot be checked")
+                .because(
+                        code == Code.UNREACHABLE
+                                ? "the LDAP directory or OpenID provider is unavailable"
+                                : "")
                 .advise("on the server, %s shows the cause", "journalctl -u safeadmin");
     }
 }

@@ -119,7 +119,7 @@ class LdapLoginTest {
         assertThat(check("dave", "wrong")).isNull();
         CommandFailed failure = failure("dave");
         assertThat(failure.problem().code()).isEqualTo(Code.FORBIDDEN);
-        assertThat(failure).hasMessageContaining("has no group admingroup");
+        assertThat(failure).hasMessageContaining("lacks the group in Define admingroup");
     }
 
     @Test
