@@ -67,8 +67,11 @@ export function convert(markdown: string, file: string): Converted {
   };
   renderer.image = ({ href, text }) =>
     `<img src="image:${page.images.push(resolve(dirname(file), href)) - 1}" alt="${escape(text)}">`;
-  // The manual has no HTML, but it mentions XML elements.
-  renderer.html = ({ text }) => (text.startsWith('<!--') ? '' : escape(text));
+  // The manual's only HTML is the line break in a table cell, but it mentions XML elements.
+  renderer.html = ({ text }) => {
+    if (text === '<br>') return text;
+    return text.startsWith('<!--') ? '' : escape(text);
+  };
   // A line must not break between an option and its hyphen.
   renderer.codespan = ({ text }) =>
     `<code>${escape(text).replace(/(?<![^\s[|])--?\w+/g, '<span class="sk-option">$&</span>')}</code>`;
