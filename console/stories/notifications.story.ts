@@ -71,7 +71,8 @@ test('a new webhook gets a signed test message from each node', async ({ page })
   );
   await openConsole(page, node1, '/configuration/cluster');
   await page.getByRole('link', { name: 'Notifications' }).click();
-  await expect(page.getByText('There is no target')).toBeVisible();
+  await expect(page.getByText('No target is configured')).toBeVisible();
+  await review(page, 'notifications-empty');
 
   await press(page, 'Add a target');
   await field(page, 'Name').fill(' hook ');
@@ -80,10 +81,12 @@ test('a new webhook gets a signed test message from each node', async ({ page })
   await field(page, 'Signing secret').fill(SECRET);
   await press(page, 'Add the target');
   await expect(dialog(page).getByRole('alert')).toContainText('URL must have the form');
+  await review(page, 'notification-refused');
   await field(page, 'URL').fill(`http://${node1.address()}:8099${PATH}`);
   await confirm(page, 'Add the target');
 
   const received = await sendTest(page, 'accepted the test message');
+  await review(page, 'notifications-test-passed');
   const senders = received.map(({ body }) => (JSON.parse(body) as { node: string }).node);
   expect(senders.sort()).toEqual(['node1', 'node2']);
   expect(received.filter((each) => each.path === PATH && isSigned(each))).toHaveLength(2);
@@ -106,7 +109,7 @@ test('secrets are not shown, survive a change, and can be removed', async ({ pag
   ]);
 
   await press(page, 'Change (hook)');
-  await dialog(page).getByLabel('Remove: Signing secret').check();
+  await dialog(page).getByLabel('Remove the signing secret').check();
   await confirm(page, 'Save');
   const unsigned = await sendTest(page, 'accepted');
   expect(unsigned.map(({ headers }) => 'webhook-signature' in headers)).toEqual([false, false]);
@@ -115,20 +118,23 @@ test('secrets are not shown, survive a change, and can be removed', async ({ pag
 test('the test names the node that the target refuses', async ({ page }) => {
   await node1.sh(`touch /run/refused/${node2.address()}`);
   await openConsole(page, node1, PAGE);
-  await sendTest(page, 'The test failed');
+  await sendTest(page, 'The test failed on node2.');
   await expect(card(page, 'hook').getByRole('alert')).toContainText('node1: delivered.');
   await expect(card(page, 'hook').getByRole('alert')).toContainText(/node2: .*503/);
+  await review(page, 'notifications-test-failed');
 });
 
 test('mail and program targets have the settings of their forms', async ({ page }) => {
   await openConsole(page, node1, PAGE);
   await press(page, 'Disable notifications');
+  await review(page, 'notifications-disable');
   await confirm(page, 'Disable on all nodes');
   await expect(page.getByText('Notifications are disabled, so')).toBeVisible();
 
   await press(page, 'Add a target');
   await field(page, 'Name').fill('hook');
   await expect(dialog(page)).toContainText('already exists');
+  await review(page, 'notification-wrong-input');
   await field(page, 'Name').fill('ops');
   await field(page, 'Sender').fill('safekit@example.com');
   await field(page, 'Recipients').fill('a@example.com; b@example.com');
@@ -150,7 +156,9 @@ test('mail and program targets have the settings of their forms', async ({ page 
   await field(page, 'Type').selectOption('Program');
   await field(page, 'Path of the program').fill('/bin/true');
   await field(page, 'Arguments').fill('two words\n<b>\n');
+  await review(page, 'notification-program');
   await confirm(page, 'Add the target');
+  await review(page, 'notifications-disabled');
 
   const status = await node2.safekit('notification', 'status', '-o', 'json');
   expect(JSON.parse(status)).toMatchObject({
@@ -170,9 +178,11 @@ test('mail and program targets have the settings of their forms', async ({ page 
     ],
   });
   await press(page, 'Remove (ops)');
+  await review(page, 'notification-remove');
   await confirm(page, 'Remove ops');
   await expect(card(page, 'ops')).toBeHidden();
   await press(page, 'Enable notifications');
+  await review(page, 'notifications-enable');
   await confirm(page, 'Enable on all nodes');
   await expect(page.getByText('Notifications are disabled, so')).toBeHidden();
 });
@@ -187,7 +197,14 @@ test('a node that is down and a failing delivery are shown', async ({ page }) =>
   await expect(page.getByRole('alert')).toContainText('node2 has not applied the change');
   // node1 tries to report the loss of node2.
   await expect(health(page, node1)).toContainText(/Failing.*503/, { timeout: TRANSITION });
+  await review(page, 'notifications-node-down');
   await page.goto(node1.url(PAGE, 'fr'));
   await expect(health(page, node2)).toContainText('Inconnu', { timeout: TRANSITION });
-  await review(page, 'notifications-node-down');
+  await review(page, 'notifications-french');
+  await press(page, 'Modifier (hook)');
+  await field(page, 'Format').selectOption('template');
+  // review() would take the placeholders of the example for untranslated text.
+  await field(page, 'Modèle').fill('{"content": "SafeKit"}');
+  await press(page, 'Autres réglages');
+  await review(page, 'notification-french');
 });

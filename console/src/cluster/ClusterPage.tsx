@@ -132,7 +132,7 @@ function UnconfigureDialog(props: {
     const running = Object.entries(own(live, node)?.modules ?? {})
       .filter(([, { state }]) => !state.startsWith('STOP'))
       .map(([module]) => module);
-    if (running.length > 0) return t('unconfigure.running', { modules: formatList(running) });
+    if (running.length > 0) return t('unconfigure.running', { modules: formatList(running), node });
   }
 
   return (

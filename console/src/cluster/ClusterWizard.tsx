@@ -62,7 +62,10 @@ function Steps(props: { file: SavedFile; machine: Schema<'NodeAddresses'>; onRel
   };
   return (
     <Stack hasGutter className="sk-cluster-wizard">
-      <Stepper current={applying.data ? 2 : plan ? 1 : 0} />
+      <Stepper
+        current={applying.data ? 2 : plan ? 1 : 0}
+        hasFailed={applying.data?.some(({ error }) => error)}
+      />
       {applying.data ? (
         <ResultStep outcomes={applying.data} onBack={backToEdit} />
       ) : plan ? (
@@ -101,7 +104,7 @@ function Steps(props: { file: SavedFile; machine: Schema<'NodeAddresses'>; onRel
   );
 }
 
-function Stepper({ current }: { current: number }) {
+function Stepper({ current, hasFailed }: { current: number; hasFailed?: boolean }) {
   const { t } = useTranslation('cluster');
   const top = useRef<HTMLDivElement>(null);
   const shown = useRef(current);
@@ -110,6 +113,7 @@ function Stepper({ current }: { current: number }) {
     if (shown.current !== current) top.current?.focus();
     shown.current = current;
   }, [current]);
+  const passed = (step: string) => (hasFailed && step === 'review' ? 'danger' : 'success');
   return (
     <div ref={top} tabIndex={-1} className="sk-cluster-steps">
       <ProgressStepper aria-label={t('wizard.steps')} isCenterAligned className="pf-m-horizontal">
@@ -117,7 +121,7 @@ function Stepper({ current }: { current: number }) {
           <ProgressStep
             key={step}
             isCurrent={index === current}
-            variant={index < current ? 'success' : index === current ? 'info' : 'pending'}
+            variant={index < current ? passed(step) : index === current ? 'info' : 'pending'}
           >
             {t(`wizard.${step}`)}
           </ProgressStep>

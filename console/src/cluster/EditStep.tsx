@@ -12,7 +12,7 @@ import type { Finding } from '../editor/findingText';
 import { ConfirmDialog } from '../ui/ConfirmDialog';
 import { ErrorAlert } from '../ui/ErrorAlert';
 import { useDebounced } from '../ui/useDebounced';
-import { addLan, hasEmptyField, placeFindings, readDraft } from './draft';
+import { addLan, hasEmptyField, placeFindings, readDraft, withoutLines } from './draft';
 import type { FormState } from './formState';
 import { Invitations } from './Invitations';
 import { LanCard } from './LanCard';
@@ -58,6 +58,7 @@ export function EditStep(props: Props) {
   const validation = useValidation(text);
   const checked = refused ? { text, findings: refused } : validation.data;
   const placed = checked ? placeFindings(checked.text, checked.findings) : [];
+  const unplaced = placed.filter(({ field }) => !field).map(({ finding }) => finding);
   const isIncomplete = !isXml && hasEmptyField(draft);
   const form: FormState = {
     ...props,
@@ -97,7 +98,7 @@ export function EditStep(props: Props) {
       )}
       <Invitations form={form} onCodes={props.onCodes} />
       {!isXml && !isIncomplete && (
-        <FindingList findings={placed.filter(({ field }) => !field).map((p) => p.finding)} />
+        <FindingList findings={draft.root ? withoutLines(unplaced) : unplaced} />
       )}
       {(refused || (isSubmitted && isIncomplete)) && (
         <Alert variant="danger" isInline isPlain role="alert" component="p" title={t('edit.fix')} />

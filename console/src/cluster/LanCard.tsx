@@ -4,6 +4,7 @@ import PlusIcon from '@patternfly/react-icons/dist/esm/icons/plus-circle-icon';
 import TrashIcon from '@patternfly/react-icons/dist/esm/icons/trash-icon';
 import { useEffect, useEffectEvent } from 'react';
 import { useTranslation } from 'react-i18next';
+import { ConnectionError } from '../api/errors';
 import { wordsOf } from '../editor/findingText';
 import { sentence } from '../ui/text';
 import { removeElement, setAttribute } from '../xml/edit';
@@ -57,6 +58,8 @@ function NodeRow({ row, number, form }: { row: Row; number: number; form: FormSt
 
   function probeNote(): Note | undefined {
     if (isOwn) return { variant: 'success', text: t('probe.own') };
+    if (query.error instanceof ConnectionError)
+      return { variant: 'warning', text: t('probe.failed') };
     if (query.error) return { variant: 'warning', text: sentence(query.error.message) };
     if (query.isLoading) return { variant: 'indeterminate', text: t('probe.running') };
     if (!query.data) return undefined;

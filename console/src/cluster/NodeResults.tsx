@@ -1,4 +1,4 @@
-import { Alert, AlertActionCloseButton, Stack } from '@patternfly/react-core';
+import { Alert, AlertActionCloseButton, Flex } from '@patternfly/react-core';
 import { useTranslation } from 'react-i18next';
 import { hasCode } from '../api/errors';
 import { ErrorAlert } from '../ui/ErrorAlert';
@@ -30,24 +30,27 @@ export function NodeResults({ report, onClose }: { report: Report; onClose: () =
       title={report.title}
       actionClose={<AlertActionCloseButton aria-label={t('dismiss')} onClose={onClose} />}
     >
-      <Stack hasGutter>
+      <Flex
+        direction={{ default: 'column' }}
+        flexWrap={{ default: 'nowrap' }}
+        gap={{ default: 'gapXs' }}
+      >
         {report.results.map((result) => {
           const { job, error } = result;
           const node = result.node || t('thisNode');
           return isUnconfirmed(result) ? (
-            <div key={node}>
-              <strong>{t('startedOn', { node })}</strong>
-              <p>{report.unconfirmed ?? t('unconfirmed')}</p>
-            </div>
+            <p key={node}>
+              {t('startedOn', { node })} {report.unconfirmed ?? t('unconfirmed')}
+            </p>
           ) : (
             <div key={node}>
-              <strong>{t(error ? 'failedOn' : 'doneOn', { node })}</strong>
+              <p>{t(error ? 'failedOn' : 'doneOn', { node })}</p>
               {job && <JobProgress job={job} />}
               {error && <ErrorAlert error={error} />}
             </div>
           );
         })}
-      </Stack>
+      </Flex>
     </Alert>
   );
 }

@@ -5,6 +5,7 @@ import { ErrorText } from '../ui/ErrorAlert';
 import { formatList } from '../ui/format';
 import { Output } from '../ui/Output';
 import type { Outcome } from './requests';
+import { UnawareAdvice } from './UnawareAdvice';
 
 export function ResultStep({ outcomes, onBack }: { outcomes: Outcome[]; onBack: () => void }) {
   const { t } = useTranslation('cluster');
@@ -21,6 +22,7 @@ export function ResultStep({ outcomes, onBack }: { outcomes: Outcome[]; onBack: 
       ))}
       {outcomes
         .filter(({ error }) => !error)
+        .sort((one, other) => Number(needsAttention(other)) - Number(needsAttention(one)))
         .map((outcome) => (
           <NodeOutcome key={outcome.node} {...outcome} />
         ))}
@@ -56,23 +58,30 @@ function Failure({ error, outcomes }: { error: Error; outcomes: Outcome[] }) {
   );
 }
 
-function NodeOutcome({ node, kind, job }: Outcome) {
+/** A join warns if no heartbeat arrives from the new node, for example because of a firewall. */
+function isDoubtful({ kind, job }: Outcome): boolean {
+  return kind === 'joined' && Boolean(job?.steps.at(-1)?.warning);
+}
+
+function needsAttention(outcome: Outcome): boolean {
+  return isDoubtful(outcome) || outcome.kind === 'absent' || outcome.kind === 'unaware';
+}
+
+function NodeOutcome(outcome: Outcome) {
+  const { node, kind, job } = outcome;
   const { t } = useTranslation(['cluster', 'common']);
   const output = outputOf(job);
-  // A join warns if no heartbeat arrives from the new node, for example because of a firewall.
-  const isDoubtful = kind === 'joined' && job?.steps.at(-1)?.warning;
-  const needsAttention = isDoubtful || kind === 'absent' || kind === 'unaware';
   return (
     <Alert
-      variant={needsAttention ? 'warning' : 'success'}
+      variant={needsAttention(outcome) ? 'warning' : 'success'}
       isInline
       component="h2"
       title={t(`result.${kind}`, { node })}
     >
-      {kind === 'unaware' && <p>{t('risk.unaware.advice', { node })}</p>}
+      {kind === 'unaware' && <UnawareAdvice node={node} />}
       {kind === 'absent' && <p>{t('result.absentAdvice', { node })}</p>}
       {output &&
-        (isDoubtful ? (
+        (isDoubtful(outcome) ? (
           <Output text={output} />
         ) : (
           <ExpandableSection toggleText={t('common:output')}>

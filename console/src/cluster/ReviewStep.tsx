@@ -17,7 +17,9 @@ import { TextDiff } from '../editor/TextDiff';
 import { Command, commandLine } from '../ui/Command';
 import { ErrorAlert } from '../ui/ErrorAlert';
 import { sentence } from '../ui/text';
+import { withoutLines } from './draft';
 import type { Plan } from './plan';
+import { UnawareAdvice } from './UnawareAdvice';
 
 interface Props {
   plan: Plan;
@@ -30,7 +32,7 @@ interface Props {
 }
 
 export function ReviewStep({ plan, before, after, isApplying, error, onApply, onBack }: Props) {
-  const { t } = useTranslation(['cluster', 'common']);
+  const { t } = useTranslation('cluster');
   const id = useId();
   const [accepted, setAccepted] = useState<string[]>([]);
   const { refusal, validation } = plan.impact;
@@ -48,11 +50,11 @@ export function ReviewStep({ plan, before, after, isApplying, error, onApply, on
           ))}
         </List>
       )}
-      <FindingList findings={validation.findings} />
+      <FindingList findings={withoutLines(validation.findings)} />
       {risks.map(({ title, advice, consent }, index) => (
         <Alert key={consent} variant="warning" isInline component="p" title={title}>
           <Stack hasGutter>
-            <p>{advice}</p>
+            <div>{advice}</div>
             <Checkbox
               id={`${id}-${index}`}
               label={consent}
@@ -67,7 +69,7 @@ export function ReviewStep({ plan, before, after, isApplying, error, onApply, on
       <Title headingLevel="h2">{t('review.changes')}</Title>
       <TextDiff before={before} after={after} />
       <div>
-        <p className="sk-subtle">{t('common:command')}</p>
+        <p className="sk-subtle">{t('review.command')}</p>
         {commandsOf(plan).map((command) => (
           <div key={command}>
             <Command text={command} />
@@ -75,7 +77,7 @@ export function ReviewStep({ plan, before, after, isApplying, error, onApply, on
         ))}
       </div>
       {error && <ErrorAlert error={error} />}
-      <Flex gap={{ default: 'gapMd' }}>
+      <Flex gap={{ default: 'gapMd' }} alignItems={{ default: 'alignItemsCenter' }}>
         <Button variant="secondary" isDisabled={isApplying} onClick={onBack}>
           {t('wizard.back')}
         </Button>
@@ -87,12 +89,13 @@ export function ReviewStep({ plan, before, after, isApplying, error, onApply, on
         >
           {t('review.apply')}
         </Button>
+        {!isAccepted && !refusal && <p className="sk-subtle">{t('review.consent')}</p>}
       </Flex>
     </Stack>
   );
 }
 
-type Translate = TFunction<['cluster', 'common']>;
+type Translate = TFunction<'cluster'>;
 
 function effectsOf({ impact, joining, stopsModules }: Plan, t: Translate): string[] {
   const isFirst = impact.nodes.length === 0;
@@ -118,7 +121,12 @@ function effectsOf({ impact, joining, stopsModules }: Plan, t: Translate): strin
 function risksOf({ impact, absent, unaware, stopsModules }: Plan, t: Translate) {
   const risk = (kind: 'stop' | 'locked' | 'new' | 'down' | 'unaware', node = '', why = '') => ({
     title: t(`risk.${kind}.title`, { node }),
-    advice: `${why} ${t(`risk.${kind}.advice`, { node })}`,
+    advice:
+      kind === 'unaware' ? (
+        <UnawareAdvice node={node} />
+      ) : (
+        `${why} ${t(`risk.${kind}.advice`, { node })}`
+      ),
     consent: t(`risk.${kind}.consent`, { node }),
   });
   return [

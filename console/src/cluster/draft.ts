@@ -120,6 +120,11 @@ export function placeFindings(text: string, findings: Finding[]) {
   });
 }
 
+/** For a view that does not show the lines of the file. */
+export function withoutLines(findings: Finding[]): Finding[] {
+  return findings.map((finding) => ({ ...finding, line: 0 }));
+}
+
 /** The invitation code in what was typed or pasted, such as a whole `cluster join` line. */
 export function invitationCode(typed: string): string | undefined {
   const pasted = /\b[0-9a-z]{4}(-[0-9a-z]{4}){3}\b/i.exec(typed)?.[0];

@@ -36,7 +36,7 @@ function Files({ diff }: { diff: string }) {
   return (
     <Stack hasGutter>
       {changedFiles(diff).map(({ name, before, after }) => (
-        <div key={name}>
+        <div key={name} className="sk-changed-file">
           <code>{name}</code>
           <TextDiff before={before} after={after} />
         </div>

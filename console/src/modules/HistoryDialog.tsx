@@ -13,7 +13,8 @@ import { ConfigDiff } from './ConfigDiff';
 import { refreshModules } from './useInstalled';
 
 /** Compares an earlier configuration with the saved files, and restores it. */
-export function HistoryDialog({ module, onClose }: { module: string; onClose: () => void }) {
+export function HistoryDialog(props: { module: string; node: string; onClose: () => void }) {
+  const { module, node, onClose } = props;
   const { t } = useTranslation('modules');
   const id = useId();
   const isUtc = timeZone.useValue() === 'utc';
@@ -36,7 +37,7 @@ export function HistoryDialog({ module, onClose }: { module: string; onClose: ()
       title={t('history.title', { module })}
       confirm={t('history.restore')}
       command={
-        date ? { text: commandLine('safekit', 'confrestore', date, '-m', module) } : undefined
+        date ? { node, text: commandLine('safekit', 'confrestore', date, '-m', module) } : undefined
       }
       isWide
       isDisabled={!date}
@@ -60,10 +61,9 @@ export function HistoryDialog({ module, onClose }: { module: string; onClose: ()
                   ))}
                 </FormSelect>
               </FormGroup>
-              <div>
-                <strong>{t('history.changes')}</strong>
+              <FormGroup role="group" label={t('history.changes')} fieldId={`${id}-changes`}>
                 <ConfigDiff module={module} date={date} />
-              </div>
+              </FormGroup>
               <p>{t('history.explanation')}</p>
             </>
           )

@@ -81,7 +81,7 @@ export function ModuleCard(props: Props) {
           <NodeTable module={module} nodes={nodes} />
         </Stack>
       </CardBody>
-      {dialog === 'history' && <HistoryDialog module={module} onClose={close} />}
+      {dialog === 'history' && <HistoryDialog module={module} node={connected} onClose={close} />}
       {dialog === 'replace' && <ReplaceDialog module={module} node={connected} onClose={close} />}
       {(dialog === 'deconfigure' || dialog === 'uninstall') && (
         <RemoveDialog {...props} action={dialog} onClose={close} />

@@ -20,6 +20,7 @@ import { PageHeader } from '../ui/PageHeader';
 import { ModuleCard } from './ModuleCard';
 import { Templates } from './Templates';
 import { refreshModules, useInstalled } from './useInstalled';
+import './modules.css';
 
 export function ModulesPage() {
   const { t } = useTranslation('modules');
@@ -50,7 +51,7 @@ function Modules({ status }: { status: Schema<'ClusterStatus'> }) {
   if (!tab && here?.modules) select(names.length > 0 ? 'installed' : 'new');
   const query = {
     data: here?.modules,
-    error: here?.error ? new Error(here.error) : null,
+    error: here?.error ?? null,
     refetch: () => refreshModules(),
   };
   return (

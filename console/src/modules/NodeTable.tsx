@@ -3,8 +3,8 @@ import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
 import { useState } from 'react';
 import { Trans, useTranslation } from 'react-i18next';
 import { useInstance } from '../live/hooks';
+import { ErrorText } from '../ui/ErrorAlert';
 import { StateLabel, UnreachableLabel } from '../ui/StateLabel';
-import { sentence } from '../ui/text';
 import { Time } from '../ui/Time';
 import { ConfigDiff } from './ConfigDiff';
 import { configOn, hasUnappliedEdits, type NodeModules } from './installed';
@@ -13,7 +13,7 @@ import { configOn, hasUnappliedEdits, type NodeModules } from './installed';
 export function NodeTable({ module, nodes }: { module: string; nodes: NodeModules[] }) {
   const { t } = useTranslation('modules');
   return (
-    <Table variant="compact" aria-label={t('table.label', { module })}>
+    <Table className="sk-module-nodes" variant="compact" aria-label={t('table.label', { module })}>
       <Thead>
         <Tr>
           <Th width={20}>{t('table.node')}</Th>
@@ -62,7 +62,7 @@ function Configuration({ module, node }: { module: string; node: NodeModules }) 
   const config = configOn(node, module);
   const error = node.error ?? config?.error;
   if (!node.isReachable) return <span className="sk-subtle">{t('unknown')}</span>;
-  if (error) return sentence(error);
+  if (error) return <ErrorText error={error} />;
   if (!node.modules) return t('common:loading');
   if (!config?.info) return <span className="sk-subtle">{t('notInstalled')}</span>;
   const { active, current } = config.info;
@@ -77,7 +77,7 @@ function Configuration({ module, node }: { module: string; node: NodeModules }) 
       {active && dated('cluster:appliedOn', active.date)}
       {hasUnappliedEdits(config.info) && (
         <Flex gap={{ default: 'gapSm' }} alignItems={{ default: 'alignItemsCenter' }}>
-          <Label status="warning">{t('notApplied')}</Label>
+          <Label status="warning">{t(active ? 'unapplied' : 'notApplied')}</Label>
           {dated('savedOn', current.date)}
           {active && (
             <Button variant="link" isInline onClick={() => setShowsDiff(true)}>
@@ -87,7 +87,13 @@ function Configuration({ module, node }: { module: string; node: NodeModules }) 
         </Flex>
       )}
       {showsDiff && (
-        <Modal isOpen variant="medium" aria-label={title} onClose={() => setShowsDiff(false)}>
+        <Modal
+          className="sk-confirm"
+          isOpen
+          variant="medium"
+          aria-label={title}
+          onClose={() => setShowsDiff(false)}
+        >
           <ModalHeader title={title} />
           <ModalBody>
             <ConfigDiff module={module} node={node.node} />

@@ -82,7 +82,7 @@ function TemplateCard({ template, onChoose }: { template: Template; onChoose: ()
     mutationFn: () => download(url, `${name}.safe`, 'application/octet-stream'),
   });
   return (
-    <Card isCompact data-template={template.name}>
+    <Card isCompact className="sk-template" data-template={template.name}>
       <CardTitle component="h3">
         {name} {mode && <Label isCompact>{t(`templates.mode.${mode}`)}</Label>}
       </CardTitle>

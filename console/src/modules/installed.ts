@@ -4,7 +4,7 @@ import type { Schema } from '../api/types';
 export interface ModuleConfig {
   module: string;
   info?: Schema<'ConfigInfo'>;
-  error?: string;
+  error?: Error;
 }
 
 export interface NodeModules {
@@ -13,7 +13,7 @@ export interface NodeModules {
   isReachable: boolean;
   /** Absent while it is unknown what the node has. */
   modules?: ModuleConfig[];
-  error?: string;
+  error?: Error;
 }
 
 export function configOn({ modules }: NodeModules, module: string): ModuleConfig | undefined {

@@ -12,7 +12,7 @@ async function readModules(node: string): Promise<ModuleConfig[]> {
     modules.map((module) =>
       result(api(node).GET('/modules/{module}/config', { params: { path: { module } } })).then(
         (info) => ({ module, info }),
-        (error: Error) => ({ module, error: error.message }),
+        (error: Error) => ({ module, error }),
       ),
     ),
   );
@@ -52,6 +52,6 @@ export function useInstalled(status: Schema<'ClusterStatus'>): NodeModules[] {
     node,
     isReachable: heard,
     modules: heard ? queries[index]?.data : undefined,
-    error: heard ? queries[index]?.error?.message : undefined,
+    error: heard ? (queries[index]?.error ?? undefined) : undefined,
   }));
 }

@@ -13,6 +13,7 @@ import { useMutation } from '@tanstack/react-query';
 import { useTranslation } from 'react-i18next';
 import type { Schema } from '../api/types';
 import { ErrorAlert } from '../ui/ErrorAlert';
+import { formatList } from '../ui/format';
 import { sentence } from '../ui/text';
 import { Time } from '../ui/Time';
 import { EVENTS, FORMATS, kindOf, type Target } from './draft';
@@ -59,10 +60,8 @@ export function TargetCard({ target, unknown, onAction }: Props) {
           ))}
         </ul>
         {source !== 'CLUSTER' && <p className="sk-subtle">{t(`source.${source}`)}</p>}
-        {test.error && <ErrorAlert error={test.error} />}
-        {test.data && <TestResult attempts={test.data} onClose={test.reset} />}
       </CardBody>
-      <CardFooter>
+      <CardFooter className="sk-target-body">
         <Flex gap={{ default: 'gapSm' }}>
           <Button
             variant="secondary"
@@ -73,9 +72,15 @@ export function TargetCard({ target, unknown, onAction }: Props) {
           >
             {t('test.action')}
           </Button>
-          {source === 'CLUSTER' && button('change')}
-          {source === 'CLUSTER' && button('remove')}
+          {source === 'CLUSTER' && (
+            <div>
+              {button('change')}
+              {button('remove')}
+            </div>
+          )}
         </Flex>
+        {test.error && <ErrorAlert error={test.error} />}
+        {test.data && <TestResult attempts={test.data} onClose={test.reset} />}
       </CardFooter>
     </Card>
   );
@@ -125,7 +130,7 @@ function Health({ health }: { health: Target['health'][number] }) {
         </Label>
       )}{' '}
       {at && (
-        <span className="sk-subtle">
+        <span className="sk-subtle sk-target-time">
           {t(error ? 'health.since' : 'health.last')} <Time at={at} />
         </span>
       )}
@@ -137,14 +142,15 @@ function Health({ health }: { health: Target['health'][number] }) {
 
 function TestResult(props: { attempts: Schema<'TestReport'>['attempts']; onClose: () => void }) {
   const { t } = useTranslation(['notifications', 'common']);
-  const hasFailed = props.attempts.some(({ error }) => error);
+  const failed = props.attempts.filter(({ error }) => error).map(({ node }) => node);
+  const hasFailed = failed.length > 0;
   return (
     <Alert
       isInline
       role="alert"
       component="p"
       variant={hasFailed ? 'danger' : 'success'}
-      title={t(hasFailed ? 'test.failed' : 'test.passed')}
+      title={hasFailed ? t('test.failed', { nodes: formatList(failed) }) : t('test.passed')}
       actionClose={
         <AlertActionCloseButton aria-label={t('common:close')} onClose={props.onClose} />
       }

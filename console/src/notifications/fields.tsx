@@ -80,6 +80,7 @@ export function TextField({ form, name, placeholder, isRequired, isMultiline }: 
         aria-required={isRequired}
         validated={fault ? 'error' : 'default'}
         placeholder={placeholder}
+        rows={isMultiline ? 4 : undefined}
         value={form.draft[name]}
         onChange={(_: unknown, value: string) => form.update({ [name]: value })}
       />
@@ -105,7 +106,9 @@ export function SecretField({ form, name, isStored, isRequired }: SecretProps) {
       label={t(`field.${name}.label`)}
       hint={t(`field.${name}.hint`)}
       isRequired={isRequired && !isStored}
-      after={isStored && !isRequired && <Removal form={form} name={name} />}
+      after={
+        isStored && (name === 'secret' || name === 'token') && <Removal form={form} name={name} />
+      }
     >
       <TextInput
         {...VERBATIM}
@@ -123,13 +126,13 @@ export function SecretField({ form, name, isStored, isRequired }: SecretProps) {
   );
 }
 
-function Removal({ form, name }: { form: TargetForm; name: SecretName | 'ca' }) {
+function Removal({ form, name }: { form: TargetForm; name: 'secret' | 'token' | 'ca' }) {
   const { t } = useTranslation('notifications');
   return (
     <Checkbox
       id={useId()}
       className="sk-target-removal"
-      label={t('form.remove', { field: t(`field.${name}.label`) })}
+      label={t(`field.${name}.remove`)}
       isChecked={form.draft[name] === ''}
       onChange={(_, checked) => form.update({ [name]: checked ? '' : undefined })}
     />
