@@ -13,7 +13,7 @@ import { configOn, hasUnappliedEdits, type NodeModules } from './installed';
 export function NodeTable({ module, nodes }: { module: string; nodes: NodeModules[] }) {
   const { t } = useTranslation('modules');
   return (
-    <Table className="sk-module-nodes" variant="compact" aria-label={t('table.label', { module })}>
+    <Table className="sk-installed" variant="compact" aria-label={t('table.label', { module })}>
       <Thead>
         <Tr>
           <Th width={20}>{t('table.node')}</Th>
