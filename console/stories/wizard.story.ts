@@ -329,6 +329,7 @@ test('files that cannot be edited, reloaded or applied are explained', async ({ 
   await wizard.goTo('review');
   await wizard.button('Save and check').click();
   await expect(page.getByText('Your files are saved on node1.')).toBeVisible();
+  await expect(page.getByText(/Line 2: Invalid value 'soon'/)).toBeVisible();
   await review(page, 'wizard-check-failed');
 
   await wizard.setXml('<safe>\n<service ');

@@ -30,7 +30,7 @@ export function Footer({ editing, plan, submission, reload }: Props) {
     step === 'result' && submission.error && conflicts(editing.draft, editing.saved).length === 0;
   return (
     <WizardFooterWrapper>
-      <div className="sk-wizard-buttons">
+      <div className="sk-wizard-buttons" data-step={step}>
         <Button
           variant={mustGoBack ? 'primary' : 'secondary'}
           isDisabled={step === 'configuration' || submission.isPending}

@@ -93,7 +93,7 @@ function ModuleWizard({ user, module, saved, refetch }: Props) {
     scripts: <ScriptsStep editing={editing} />,
     key: <KeyStep editing={editing} />,
     review: <ReviewStep editing={editing} plan={plan} />,
-    result: <ResultStep editing={editing} submission={submission} />,
+    result: <ResultStep {...{ editing, submission, validation }} />,
   };
   return (
     <>

@@ -1,6 +1,7 @@
 import { Alert, ExpandableSection, Label, Spinner } from '@patternfly/react-core';
 import { useTranslation } from 'react-i18next';
-import { ApiError } from '../api/errors';
+import { ApiError, hasCode } from '../api/errors';
+import { FindingList } from '../editor/FindingList';
 import { useStatus } from '../live/hooks';
 import { ErrorAlert } from '../ui/ErrorAlert';
 import { formatList } from '../ui/format';
@@ -11,19 +12,21 @@ import { linesOfNode } from './plan';
 import { StartOffer } from './StartOffer';
 import type { Editing } from './useEditing';
 import { OutdatedError, type Submission } from './useSubmission';
+import type { Validation } from './useValidation';
 
 interface Props {
   editing: Editing;
   submission: Submission;
+  validation: Validation;
 }
 
-export function ResultStep({ editing, submission }: Props) {
+export function ResultStep({ editing, submission, validation }: Props) {
   const { module } = editing;
   const { variables, data, job } = submission;
   return (
     <>
       <div role="status" className="sk-wizard-stack">
-        <Verdict editing={editing} submission={submission} />
+        <Verdict {...{ editing, submission, validation }} />
       </div>
       {job && (
         <ul className="sk-wizard-nodes">
@@ -37,7 +40,7 @@ export function ResultStep({ editing, submission }: Props) {
   );
 }
 
-function Verdict({ editing: { module, draft, saved }, submission }: Props) {
+function Verdict({ editing: { module, draft, saved }, submission, validation }: Props) {
   const { t } = useTranslation('wizard');
   const node = useStatus().data?.node;
   const { variables, data, error, isSaved, job } = submission;
@@ -54,7 +57,7 @@ function Verdict({ editing: { module, draft, saved }, submission }: Props) {
   if (error) {
     return (
       <>
-        <ErrorAlert error={error} />
+        <Failure error={error} validation={validation} />
         <p>{t(isSaved ? 'result.savedOnly' : 'result.notSaved', { node })}</p>
         {job?.job.state === 'RUNNING' && <p>{t('result.mayContinue')}</p>}
       </>
@@ -83,6 +86,19 @@ function Verdict({ editing: { module, draft, saved }, submission }: Props) {
       <Spinner isInline aria-hidden />{' '}
       {t(`result.running.${isSaved && variables ? variables.action : 'save'}`)}
     </p>
+  );
+}
+
+/** Errors in userconfig.xml are listed as in the other steps, instead of the command's output. */
+function Failure({ error, validation }: { error: Error; validation: Validation }) {
+  const { t } = useTranslation('wizard');
+  if (!hasCode(error, 'INVALID_CONFIGURATION') || validation.errors === 0) {
+    return <ErrorAlert error={error} />;
+  }
+  return (
+    <Alert variant="danger" isInline component="p" title={t('review.obstacle.errors.title')}>
+      <FindingList findings={validation.findings} />
+    </Alert>
   );
 }
 

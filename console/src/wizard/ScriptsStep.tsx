@@ -76,7 +76,8 @@ export function ScriptsStep({ editing }: { editing: Editing }) {
   );
 }
 
-function Script({ editing: { draft, saved, setDraft }, name }: { editing: Editing; name: string }) {
+function Script({ editing, name }: { editing: Editing; name: string }) {
+  const { module, draft, saved, setDraft } = editing;
   const { t } = useTranslation('wizard');
   const [isDeleting, setDeleting] = useState(false);
   const text = textOf(draft, saved, 'bin/' + name);
@@ -94,7 +95,12 @@ function Script({ editing: { draft, saved, setDraft }, name }: { editing: Editin
       {typeof text === 'string' ? (
         <CodeEditor language="shell" label={name} value={text} onChange={setText} />
       ) : (
-        <Alert variant="info" isInline component="p" title={t('scripts.notEditable', { name })} />
+        <Alert
+          variant="info"
+          isInline
+          component="p"
+          title={t('scripts.notEditable', { name, module })}
+        />
       )}
       {isDeleting && (
         <ConfirmDialog
