@@ -1,17 +1,12 @@
-import type { Page } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import { expect, openConsole, openLab, review, test, TRANSITION } from './support';
+import { openTab, reviewTabs } from './support/moduleTabs';
 import { choose, confirm, tile } from './support/monitoring';
 
 const lab = openLab('mirror');
 const { node1, node2 } = lab;
 const NOTES = '/monitoring/modules/notes';
 const MARKUP = '<img src=x onerror=alert(1)> <b>bold</b>';
-
-function openTab(page: Page, name: string) {
-  const tabs = page.getByRole('navigation', { name: 'Pages of the module' });
-  return tabs.getByRole('link', { name }).click();
-}
 
 async function paired() {
   await node1.becomes('PRIM Ready');
@@ -33,6 +28,7 @@ test('the timeline explains a switchover and leads to the log', async ({ page })
   await page.getByRole('link', { name: 'Log of node2 at' }).first().click();
   await expect(page.getByRole('region', { name: 'Selected line' })).toContainText('PRIM Ready');
   await expect(page.locator('tr[aria-current]')).toBeInViewport();
+  await review(page, 'module-log-line');
 
   await node1.safekit('swap', '-m', 'notes');
   await paired();
@@ -57,7 +53,7 @@ test('the log follows, but does not move while it is read', async ({ page }) => 
   await print(1, 40);
   await expect(rows).toHaveCount(40);
   await log.evaluate((box) => box.scrollTo(0, 200));
-  await expect(page.getByText('Held while you read')).toBeVisible();
+  await expect(page.getByText('Paused while you read')).toBeVisible();
   const reading = log.getByText(`${word} 30.`);
   const place = await reading.boundingBox();
   await print(41, 57);
@@ -84,6 +80,7 @@ test('the log follows, but does not move while it is read', async ({ page }) => 
 
   await page.getByLabel('Until').fill('2001-01-01T12:00');
   await expect(log).toContainText('No line matches.');
+  await review(page, 'module-log-no-match');
   await page.getByLabel('Until').fill('');
   await page.getByLabel('Search the messages').fill('start_prim');
   await rows.filter({ hasText: 'userlog' }).first().click();
@@ -93,6 +90,13 @@ test('the log follows, but does not move while it is read', async ({ page }) => 
   await review(page, 'module-log');
   await page.getByRole('button', { name: 'Clear the filters' }).click();
   await expect(rows.first()).toContainText(`${word} 57.`);
+
+  await page.goto(node1.url(`${NOTES}/nodes/node1/logs?from=never`));
+  await expect(log.getByRole('alert')).toContainText('never');
+  await review(page, 'module-log-refused');
+  await page.goto(node1.url(`${NOTES}/nodes/node1/logs?level=CEUSIWD`, 'fr'));
+  await expect(page.getByRole('button', { name: 'Plus anciennes' })).toBeVisible();
+  await review(page, 'module-log-french');
 });
 
 test('resources, information, the health check and a simulation', async ({ page }) => {
@@ -111,6 +115,10 @@ test('resources, information, the health check and a simulation', async ({ page 
   await node2.safekit('set', '-r', 'custom.queue', '-v', 'down', '-m', 'notes');
   const history = page.getByRole('region', { name: 'History of custom.queue' });
   await expect(history.getByRole('listitem').first()).toContainText('down');
+  await page.goto(node1.url(`${NOTES}/nodes/node2/resources?view=all`, 'fr'));
+  await expect(page.getByRole('row', { name: 'custom.queue' })).toContainText('personnalisé');
+  await review(page, 'module-resources-french');
+  await page.goto(node1.url(`${NOTES}/nodes/node2`));
 
   await openTab(page, 'Information');
   await expect(page.getByText(node2.address(), { exact: true })).toBeVisible();
@@ -120,10 +128,13 @@ test('resources, information, the health check and a simulation', async ({ page 
 
   await openTab(page, 'What if');
   await page.getByLabel('Resource', { exact: true }).fill('web');
+  await page.getByRole('button', { name: 'Add a resource' }).click();
   await page.getByRole('button', { name: 'Simulate on node1' }).click();
   await expect(
     page.getByRole('alert').filter({ hasText: 'expected class.id=value' }),
   ).toBeVisible();
+  await review(page, 'module-whatif-refused');
+  await page.getByRole('button', { name: 'Remove this resource' }).last().click();
   await page.getByLabel('Resource', { exact: true }).fill(`ip.${lab.virtualIp()}`);
   await page.getByRole('button', { name: 'Simulate on node1' }).click();
   await expect(page.getByText('Action stopstart from failover rule ip_failure')).toBeVisible();
@@ -131,8 +142,9 @@ test('resources, information, the health check and a simulation', async ({ page 
 
   await openTab(page, 'Health check');
   await expect(page.getByRole('heading', { name: 'No errors were found.' })).toBeVisible();
+  await review(page, 'module-health-passed');
   await node2.safekit('stop', '-m', 'notes');
-  await expect(page.getByRole('heading', { name: 'would make a failover fail' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: '1 error was found.' })).toBeVisible();
   await review(page, 'module-health');
 });
 
@@ -142,11 +154,14 @@ test('replication shows a resync with its time left, and then the writes', async
     `sed -i -E '/reiallowedbw/!s/<rfs/& reiallowedbw="1000"/' $SAFE/modules/notes/conf/userconfig.xml`,
   );
   await node1.safekit('-H', '*', '-E', 'notes');
+  await openConsole(page, node1, `${NOTES}/nodes/node2/replication`);
+  await expect(page.getByText('No reachable node is primary.')).toBeVisible();
+  await review(page, 'module-replication-stopped');
+
   await node1.safekit('start', '-m', 'notes');
   await node1.becomes('ALONE Ready');
-
-  await openConsole(page, node1, `${NOTES}/nodes/node2/replication`);
   await expect(page.getByText('node1 has no up-to-date secondary.')).toBeVisible();
+  await review(page, 'module-replication-alone');
   // In a new directory, so that the resync has nothing to compare and takes 20 s to send it.
   await node1.sh(`head -c 20M /dev/urandom >$(mktemp -d -p ${lab.replicated})/large`);
   await node2.safekit('start', '-m', 'notes');
@@ -168,6 +183,7 @@ test('replication shows a resync with its time left, and then the writes', async
 test('a split brain leaves a quarantine to inspect, acknowledge and purge', async ({ page }) => {
   await openConsole(page, node1, `${NOTES}/quarantine`, await lab.addUser('monica', 'Monitor'));
   await expect(page.getByText('node2 has no quarantine.')).toBeVisible();
+  await review(page, 'module-quarantine-empty');
   await lab.cut(node1, node2);
   await node2.becomes('ALONE Ready');
   await node1.becomes('ALONE Ready');
@@ -178,6 +194,7 @@ test('a split brain leaves a quarantine to inspect, acknowledge and purge', asyn
   const quarantine = page.getByRole('region', { name: 'On node2' }).getByRole('article');
   await expect(quarantine).toContainText('Changes made during a split brain');
   await expect(quarantine.getByRole('button')).toHaveCount(0);
+  await review(page, 'module-quarantine-observer');
 
   await openConsole(page, node1, `${NOTES}/quarantine`);
   await quarantine.getByRole('button', { name: 'Show the files' }).click();
@@ -185,11 +202,13 @@ test('a split brain leaves a quarantine to inspect, acknowledge and purge', asyn
   await review(page, 'module-quarantine');
   const dialog = page.getByRole('dialog');
   await quarantine.getByRole('button', { name: 'Acknowledge on node2' }).click();
+  await review(page, 'module-quarantine-acknowledge');
   await dialog.getByRole('button', { name: 'Acknowledge on node2' }).click();
   await expect(quarantine.getByText('Acknowledged', { exact: true })).toBeVisible();
 
   await quarantine.getByRole('button', { name: 'Purge on node2' }).click();
   await expect(dialog.getByRole('button', { name: 'Purge on node2' })).toBeDisabled();
+  await review(page, 'module-quarantine-purge');
   await dialog.getByLabel('Type “notes” to confirm').fill('notes');
   await dialog.getByRole('button', { name: 'Purge on node2' }).click();
   await expect(page.getByText('node2 has no quarantine.')).toBeVisible();
@@ -197,22 +216,30 @@ test('a split brain leaves a quarantine to inspect, acknowledge and purge', asyn
 });
 
 test('a light module has only its node, and no tabs about data', async ({ page }) => {
-  await node1.safekit('module', 'install', 'farm.safe', '-m', 'solo', '-r');
-  await node1.write(
+  await node2.safekit('module', 'install', 'farm.safe', '-m', 'solo', '-r');
+  await node2.write(
     `${lab.safe}/modules/solo/conf/userconfig.xml`,
     '<safe><service mode="light"/></safe>',
   );
-  await node1.safekit('config', '-m', 'solo');
+  await node2.safekit('config', '-m', 'solo');
   await openConsole(page, node1, '/monitoring/modules/solo');
   await expect(page.getByRole('heading', { name: 'Light module solo' })).toBeVisible();
-  await expect(page).toHaveURL(/solo\/nodes\/node1\/logs$/);
-  await expect(page.getByRole('link', { name: /^(Quarantine|Replication|node2)$/ })).toHaveCount(0);
-  await openTab(page, 'Timeline');
-  await expect(page.getByText('The module has not changed its state yet.')).toBeVisible();
-  await page.goto(node1.url('/monitoring/modules/solo/nodes/node2'));
-  await expect(page.getByText('node2 does not report the module solo.')).toBeVisible();
+  await expect(page).toHaveURL(/solo\/nodes\/node2\/logs$/);
+  await expect(page.getByRole('link', { name: /^(Quarantine|Replication|node1)$/ })).toHaveCount(0);
+  await reviewTabs(page, 'module-light', {
+    Log: 'The module has not logged anything on this node yet.',
+    Resources: 'state.local',
+    Information: 'Configuration of solo on node2',
+    Timeline: 'The module has not changed its state yet.',
+    'Health check': 'No errors were found.',
+    'What if': 'Simulate on node2',
+  });
+  await page.goto(node1.url('/monitoring/modules/solo/nodes/node1'));
+  await expect(page.getByText('node1 does not report the module solo.')).toBeVisible();
+  await review(page, 'module-unknown-node');
   await page.goto(node1.url('/monitoring/modules/typo'));
   await expect(page.getByText('No node reports a configured module named typo.')).toBeVisible();
+  await review(page, 'module-unknown');
 });
 
 test('the Debug menu generates dumps, and downloads the logs and a snapshot', async ({ page }) => {
@@ -250,22 +277,20 @@ test('each tab says what it can while a node is down', async ({ page }) => {
   await node1.becomes('ALONE Ready');
   await openConsole(page, node1, `${NOTES}/nodes/node2`);
   await expect(page.locator('[data-node=node2][data-state=unreachable]')).toBeVisible();
-  const expected = {
+  await reviewTabs(page, 'module-down', {
     Log: 'Its log is stored on the node',
     Replication: 'node1 has no up-to-date secondary.',
     Information: node2.address(),
-    Timeline: 'The changes of node2 are missing.',
-    'Health check': 'would make a failover fail.',
+    Timeline: 'The state changes of node2 cannot be shown.',
+    'Health check': 'node2 is unreachable.',
     Quarantine: 'Its quarantines can be listed when it is back.',
     'What if': 'Select another node above.',
     Resources: 'the last known ones',
-  };
-  for (const [tab, text] of Object.entries(expected)) {
-    await openTab(page, tab);
-    await expect(page.locator('.sk-module-page')).toContainText(text);
-  }
+  });
   await expect(page.getByRole('row', { name: 'state.local' })).toContainText('SECOND');
-  await review(page, 'module-down');
+  await page.goto(node1.url('/monitoring/modules/solo'));
+  const allDown = 'No node of this module can be reached.';
+  await reviewTabs(page, 'module-light-down', { Log: allDown, 'Health check': allDown });
   await openConsole(page, node1);
   const debug = await choose(page.getByRole('article', { name: 'notes' }), 'Download the snapshot');
   await expect(debug).toContainText('node2 is unreachable and will be left out.');

@@ -15,7 +15,7 @@ type Finding = Schema<'HealthReportFinding'>;
 
 export function HealthTab() {
   const { t } = useTranslation('module');
-  const { module, via } = useTab();
+  const { module, mode, via } = useTab();
   const query = useLiveQuery(
     {
       queryKey: ['health check', module, via.name],
@@ -31,12 +31,9 @@ export function HealthTab() {
     <>
       <NodeDown node={via}>{t('nodes.allDown')}</NodeDown>
       <div className="sk-module-row">
-        <p className="sk-module-grow">{t('health.about')}</p>
-        {query.data && (
-          <span className="sk-subtle">
-            <Time at={query.dataUpdatedAt} />
-          </span>
-        )}
+        <p className="sk-module-grow">
+          {t(mode === 'mirror' ? 'health.aboutMirror' : 'health.about')}
+        </p>
         <Button
           variant="secondary"
           isLoading={query.isFetching}
@@ -47,23 +44,28 @@ export function HealthTab() {
         </Button>
       </div>
       <FromNode node={via} query={query}>
-        {({ results }) => <Findings results={results} />}
+        {({ results }) => <Findings results={results} time={query.dataUpdatedAt} />}
       </FromNode>
     </>
   );
 }
 
-function Findings({ results }: { results: Finding[] }) {
+function Findings({ results, time }: { results: Finding[]; time: number }) {
   const { t } = useTranslation('module');
   const errors = results.filter(({ level }) => level === 'error');
   const passed = results.filter(({ level }) => level === 'ok');
   const warnings = results.filter(({ level }) => level !== 'error' && level !== 'ok');
   return (
     <>
-      <Title headingLevel="h2" size="lg" aria-live="polite">
-        {errors.length > 0 ? t('health.errors', { count: errors.length }) : t('health.noErrors')}{' '}
-        {warnings.length > 0 && t('health.warnings', { count: warnings.length })}
-      </Title>
+      <div>
+        <Title headingLevel="h2" size="lg" aria-live="polite">
+          {errors.length > 0 ? t('health.errors', { count: errors.length }) : t('health.noErrors')}{' '}
+          {warnings.length > 0 && t('health.warnings', { count: warnings.length })}
+        </Title>
+        <p className="sk-subtle">
+          {t('health.checked')} <Time at={time} />
+        </p>
+      </div>
       {[...errors, ...warnings].map(({ level, check, node, what, remedy, steps }) => (
         <Alert
           key={`${check} ${node} ${what}`}

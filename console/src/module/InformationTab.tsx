@@ -9,7 +9,6 @@ import { useLiveQuery, useStatus } from '../live/hooks';
 import { Protection } from '../monitoring/Protection';
 import { Fact, Facts } from './Fact';
 import { FromNode } from './FromNode';
-
 import { NodeDown } from './NodeCards';
 import { useTab } from './tab';
 
@@ -33,7 +32,9 @@ export function InformationTab() {
   );
   return (
     <>
-      <NodeDown node={node}>{t('information.down')}</NodeDown>
+      <NodeDown node={node}>
+        {via.isDown ? t('nodes.allDown') : t('information.down', { node: via.name })}
+      </NodeDown>
       <FromNode node={node} query={level}>
         {({ host, os, version, license }) => (
           <Section title={t('information.server')}>
@@ -98,10 +99,7 @@ function Configuration({ layout, node }: { layout: Schema<'LayoutModule'>; node:
       <Fact term={t('information.protection')}>
         {protection && <Protection view={{ protection }} />}
       </Fact>
-      <Fact term={t('information.witness')}>
-        {layout.mode === 'mirror' &&
-          t(layout.witness ? 'information.configured' : 'information.notConfigured')}
-      </Fact>
+      <Fact term={t('information.witness')}>{layout.witness && t('information.configured')}</Fact>
       {layout.groups.map(({ name, rules }) => (
         <Fact key={name} term={t('information.group', { name })}>
           {rules.map(({ protocol, port }) =>

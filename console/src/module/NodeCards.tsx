@@ -53,6 +53,9 @@ function Since({ time }: { time: string }) {
   return t('nodes.since', { time: formatDuration((useNow() - Date.parse(time)) / 1000) });
 }
 
+/** What the API reports for a node when it knows no more specific reason. */
+const NO_HEARTBEAT = 'nothing is heard of it';
+
 /** Says that a node is down, and what that means for a tab. Shows nothing for other nodes. */
 export function NodeDown({ node, children }: { node: ModuleNode; children: string }) {
   const { t } = useTranslation('module');
@@ -60,7 +63,10 @@ export function NodeDown({ node, children }: { node: ModuleNode; children: strin
   if (!node.isDown) return null;
   return (
     <Alert variant="warning" isInline component="p" title={t('nodes.down', { node: node.name })}>
-      {reason && <p>{t('nodes.reason', { reason: sentence(reason) })}</p>}
+      {reason === NO_HEARTBEAT && <p>{t('nodes.noHeartbeat')}</p>}
+      {reason && reason !== NO_HEARTBEAT && (
+        <p>{t('nodes.reason', { reason: sentence(reason) })}</p>
+      )}
       <p>{children}</p>
     </Alert>
   );

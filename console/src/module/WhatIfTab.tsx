@@ -11,7 +11,7 @@ import {
 import RemoveIcon from '@patternfly/react-icons/dist/esm/icons/minus-circle-icon';
 import AddIcon from '@patternfly/react-icons/dist/esm/icons/plus-circle-icon';
 import { useMutation } from '@tanstack/react-query';
-import { useId, useState } from 'react';
+import { useEffect, useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api, result } from '../api/client';
 import { Command, commandLine } from '../ui/Command';
@@ -29,7 +29,7 @@ const WITH_RULES = ['tcp', 'ping', 'intf', 'ip', 'module', 'custom'];
 
 export function WhatIfTab() {
   const { t } = useTranslation('module');
-  const { module, node } = useTab();
+  const { module, node, via } = useTab();
   const id = useId();
   const names = useResources().data?.map(({ name }) => name) ?? [];
   const checkers = names.filter((name) => WITH_RULES.includes(kindOf(name).category));
@@ -41,6 +41,12 @@ export function WhatIfTab() {
         api(node.name).POST('/modules/{module}/whatif', { params: { path: { module } }, body }),
       ),
   });
+  // The answer is below the form, where a phone does not show it.
+  const answer = useRef<HTMLDivElement>(null);
+  const isAnswered = simulation.isSuccess || simulation.isError;
+  useEffect(() => {
+    if (isAnswered) answer.current?.scrollIntoView({ block: 'nearest' });
+  }, [isAnswered, simulation.submittedAt]);
   const edit = (next: Assumption[]) => {
     setRows(next);
     simulation.reset();
@@ -53,22 +59,27 @@ export function WhatIfTab() {
     const { label, id, category } = kindOf(resource);
     return t(`resources.label.${label}`, { id, category });
   };
-  if (node.isDown) return <NodeDown node={node}>{t('whatif.down')}</NodeDown>;
+  if (node.isDown) {
+    return <NodeDown node={node}>{t(via.isDown ? 'nodes.allDown' : 'whatif.down')}</NodeDown>;
+  }
   return (
     <>
       <p>{t('whatif.about', { node: node.name })}</p>
-      <div className="sk-module-row">
-        {checkers.map((resource) => (
-          <Button
-            key={resource}
-            variant="secondary"
-            size="sm"
-            onClick={() => simulateFailure(resource)}
-          >
-            {t('whatif.fails', { resource: labelOf(resource) })}
-          </Button>
-        ))}
-      </div>
+      {checkers.length > 0 && (
+        <div role="group" aria-label={t('whatif.fails')} className="sk-module-row">
+          <span aria-hidden>{t('whatif.fails')}</span>
+          {checkers.map((resource) => (
+            <Button
+              key={resource}
+              variant="secondary"
+              size="sm"
+              onClick={() => simulateFailure(resource)}
+            >
+              {labelOf(resource)}
+            </Button>
+          ))}
+        </div>
+      )}
       <Form
         maxWidth="50rem"
         onSubmit={(event) => {
@@ -94,11 +105,13 @@ export function WhatIfTab() {
           </Button>
         </div>
       </Form>
-      {simulation.error && <ErrorAlert error={simulation.error} />}
-      <div role="status">
-        {simulation.isSuccess && (
-          <Outcome answer={simulation.data} question={simulation.variables} />
-        )}
+      <div ref={answer}>
+        {simulation.error && <ErrorAlert error={simulation.error} />}
+        <div role="status">
+          {simulation.isSuccess && (
+            <Outcome answer={simulation.data} question={simulation.variables} />
+          )}
+        </div>
       </div>
     </>
   );
@@ -173,7 +186,7 @@ function Fields({
           list={list}
           autoComplete="off"
           autoCapitalize="off"
-          placeholder="tcp.web"
+          placeholder={t('whatif.resourceExample')}
           value={row.resource}
           onChange={(_, resource) => onChange({ ...row, resource })}
         />

@@ -32,8 +32,8 @@ export function LogFilters({ filter }: { filter: LogFilter }) {
       aria-label={t('log.filters')}
       className="sk-module-stack"
       data-collapsed={!isOpen}
+      data-filtered={isFiltered(filter)}
     >
-      {' '}
       <div className="sk-module-row">
         <div className="sk-module-grow">
           <UrlInput
@@ -68,8 +68,8 @@ export function LogFilters({ filter }: { filter: LogFilter }) {
         ))}
         <div className="sk-log-more">
           <DownloadMenu filter={filter} />
-        </div>{' '}
-      </div>{' '}
+        </div>
+      </div>
       <div className="sk-module-row sk-log-more">
         <Levels
           levels={filter.level}

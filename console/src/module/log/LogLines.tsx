@@ -37,6 +37,7 @@ export function LogLines({ filter, before, selected }: Props) {
     enabled: before !== undefined && !node.isDown,
   });
   const isHeld = isPaused || reading.isReading || before !== undefined || selected !== undefined;
+  const status = isPaused ? 'paused' : isHeld ? 'held' : 'following';
   const [seen, setSeen] = useState(latest.data);
   if (seen !== latest.data && (!isHeld || !seen)) setSeen(latest.data);
   const query = before === undefined ? { ...latest, data: seen } : older;
@@ -63,7 +64,7 @@ export function LogLines({ filter, before, selected }: Props) {
           {t(isPaused ? 'log.resume' : 'log.pause')}
         </Button>
         <div role="status" className="sk-log-status">
-          <NewLines seen={seen} latest={latest.data} isHeld={isHeld} onShow={() => turnTo()} />
+          <NewLines seen={seen} latest={latest.data} status={status} onShow={() => turnTo()} />
         </div>
         <Pager filter={filter} page={query.data} isFirst={before === undefined} turnTo={turnTo} />
       </div>
@@ -122,11 +123,11 @@ function useReading() {
 interface NewLinesProps {
   seen?: LogPage;
   latest?: LogPage;
-  isHeld: boolean;
+  status: 'following' | 'held' | 'paused';
   onShow: () => void;
 }
 
-function NewLines({ seen, latest, isHeld, onShow }: NewLinesProps) {
+function NewLines({ seen, latest, status, onShow }: NewLinesProps) {
   const { t } = useTranslation('module');
   const { node } = useTab();
   const isStale = useLive((live) => live.staleSince !== undefined);
@@ -140,7 +141,7 @@ function NewLines({ seen, latest, isHeld, onShow }: NewLinesProps) {
     );
   }
   if (node.isDown || isStale) return null;
-  return <span className="sk-subtle">{t(isHeld ? 'log.held' : 'log.following')}</span>;
+  return <span className="sk-subtle">{t(`log.${status}`)}</span>;
 }
 
 interface PagerProps {

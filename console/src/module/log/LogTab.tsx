@@ -11,14 +11,14 @@ import './log.css';
 
 export function LogTab() {
   const { t } = useTranslation('module');
-  const { node } = useTab();
+  const { node, via } = useTab();
   const [params, update] = useUrlState();
   const filter = filterOf(params);
   const settled = { ...filter, contains: useDebounced(filter.contains) };
   const line = idOf(params.get('line'));
   return (
     <>
-      <NodeDown node={node}>{t('log.down')}</NodeDown>
+      <NodeDown node={node}>{t(via.isDown ? 'nodes.allDown' : 'log.down')}</NodeDown>
       <LogFilters filter={filter} />
       <div className="sk-module-split">
         <LogLines

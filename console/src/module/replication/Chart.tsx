@@ -87,7 +87,13 @@ function options(spec: ChartSpec, element: HTMLElement, utc: boolean): uPlot.Opt
       },
     },
     scales: {
-      x: { range: (_, __, last) => [(last ?? 0) - WINDOW_MS, last ?? 0] },
+      x: {
+        // The maximum that uPlot passes lies in the future while there is only one sample.
+        range: ({ data: [times] }) => {
+          const last = times[times.length - 1] ?? 0;
+          return [last - WINDOW_MS, last];
+        },
+      },
       y: { range: (_, __, max) => [0, Math.max(spec.minimum, 1.1 * (max ?? 0))] },
     },
     axes: [

@@ -100,6 +100,7 @@ function Condition({ primary, sample }: { primary: string; sample: Sample }) {
   if (!isAlone) return null;
   return (
     <Alert {...look} variant="warning" title={t('replication.alone', { node: primary })}>
+      {t('replication.aloneEffect')}{' '}
       {sample.pending ? t('replication.pending', { bytes: formatBytes(sample.pending) }) : null}
     </Alert>
   );
