@@ -234,6 +234,8 @@ test('a light module has only its node, and no tabs about data', async ({ page }
     'Health check': 'No errors were found.',
     'What if': 'Simulate on node2',
   });
+  await node2.safekit('start', '-m', 'solo');
+  await reviewTabs(page, 'module-light-up', { Log: 'Local state UP Ready', Timeline: 'Why?' });
   await page.goto(node1.url('/monitoring/modules/solo/nodes/node1'));
   await expect(page.getByText('node1 does not report the module solo.')).toBeVisible();
   await review(page, 'module-unknown-node');
@@ -291,6 +293,7 @@ test('each tab says what it can while a node is down', async ({ page }) => {
   await page.goto(node1.url('/monitoring/modules/solo'));
   const allDown = 'No node of this module can be reached.';
   await reviewTabs(page, 'module-light-down', { Log: allDown, 'Health check': allDown });
+  await expect(page.getByRole('link', { name: /^(Quarantine|Replication)$/ })).toHaveCount(0);
   await openConsole(page, node1);
   const debug = await choose(page.getByRole('article', { name: 'notes' }), 'Download the snapshot');
   await expect(debug).toContainText('node2 is unreachable and will be left out.');

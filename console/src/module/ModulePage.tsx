@@ -99,7 +99,7 @@ function Frame({ module, view, tab }: { module: string; view?: ModuleView; tab: 
 
 function TabLinks({ module, mode, node, current }: TabContext & { current: Tab }) {
   const { t } = useTranslation('module');
-  const hasData = mode !== 'farm' && mode !== 'light';
+  const hasData = mode === 'mirror';
   const tabs = TABS.filter(
     (tab) => hasData || tab === current || (tab !== 'replication' && tab !== 'quarantine'),
   );
