@@ -126,7 +126,7 @@ class AccountsTest {
         assertThatThrownBy(() -> add("eve", "Admin", "ü".repeat(37)))
                 .hasMessageContaining("longer than 72 bytes");
         assertThatThrownBy(() -> add("a:b\nc", "Admin", "12345678"))
-                .hasMessageContaining("no valid name");
+                .hasMessageContaining("not a valid name");
         assertThatThrownBy(() -> add("old", "Admin", "12345678"))
                 .hasMessageContaining("safekit user passwd old");
         assertThatThrownBy(() -> node.run(USER_REMOVE.arguments().with(USER_NAME, "old")))
