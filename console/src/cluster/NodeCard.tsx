@@ -16,7 +16,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Trans, useTranslation } from 'react-i18next';
 import { api, result } from '../api/client';
 import type { Schema } from '../api/types';
-import { own } from '../live/cluster';
+import { NO_HEARTBEAT, own } from '../live/cluster';
 import { ErrorAlert } from '../ui/ErrorAlert';
 import { UnreachableLabel } from '../ui/StateLabel';
 import { capitalized, sentence } from '../ui/text';
@@ -29,9 +29,6 @@ interface Props {
   /** Why the node is unreachable, if it is. */
   silence?: string;
 }
-
-/** What the API reports for a node when it knows no more specific reason. */
-const NO_HEARTBEAT = 'nothing is heard of it';
 
 export function NodeCard({ node, layout, applied, silence }: Props) {
   const { t } = useTranslation('cluster');

@@ -2,6 +2,9 @@ import type { Schema } from '../api/types';
 
 export type ClusterEvent = Schema<'Event'>;
 
+/** What the API reports for a node when it knows no more specific reason. */
+export const NO_HEARTBEAT = 'nothing is heard of it';
+
 /** A module on one node. */
 export interface Instance {
   /** Such as "PRIM Ready". */

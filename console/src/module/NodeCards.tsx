@@ -2,7 +2,7 @@ import { Alert } from '@patternfly/react-core';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { NodeActions } from '../actions/NodeActions';
-import { own } from '../live/cluster';
+import { NO_HEARTBEAT, own } from '../live/cluster';
 import { useLive } from '../live/hooks';
 import { formatDuration } from '../ui/format';
 import { StateLabel, UnreachableLabel } from '../ui/StateLabel';
@@ -52,9 +52,6 @@ function Since({ time }: { time: string }) {
   const { t } = useTranslation('module');
   return t('nodes.since', { time: formatDuration((useNow() - Date.parse(time)) / 1000) });
 }
-
-/** What the API reports for a node when it knows no more specific reason. */
-const NO_HEARTBEAT = 'nothing is heard of it';
 
 /** Says that a node is down, and what that means for a tab. Shows nothing for other nodes. */
 export function NodeDown({ node, children }: { node: ModuleNode; children: string }) {
