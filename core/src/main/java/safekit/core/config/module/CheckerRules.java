@@ -100,7 +100,7 @@ final class CheckerRules {
                     checker.source().of("action"),
                     "action=\"%s\" with when=\"%s\" is unusual"
                             .formatted(action.word(), checker.when().word()),
-                    "when=\"pre\" goes with wait; the other windows with stop, stopstart, restart",
+                    "when=\"pre\" goes with wait; the other values go with stop, stopstart, restart",
                     "");
         }
     }

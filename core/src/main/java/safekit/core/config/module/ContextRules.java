@@ -104,7 +104,7 @@ final class ContextRules {
                     findings.warning(
                             heartbeat.source().of("name"),
                             "two heartbeats use the lan '%s'".formatted(lan.name()),
-                            "the loss of the network takes both",
+                            "both fail when that network fails",
                             "use another lan of the cluster");
                 }
             }

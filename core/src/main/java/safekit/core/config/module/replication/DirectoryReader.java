@@ -44,7 +44,7 @@ final class DirectoryReader {
             return text;
         }
         if (!text.startsWith("/")) {
-            String hint = text.matches("[A-Za-z]:.*") ? "this is a path of Windows" : "";
+            String hint = text.matches("[A-Za-z]:.*") ? "this is a Windows path" : "";
             reader.invalid("dir", text, "an absolute path, starting with /", hint);
             return "";
         }

@@ -122,7 +122,7 @@ public record WhatIfHandlers(
             if (pattern == null || pattern.isWildcard() || pattern.remote()) {
                 throw new CommandFailed(
                         Problem.Code.INVALID_ARGUMENT,
-                        "'%s' is no assignment, expected class.id=value, such as tcp.web=down"
+                        "'%s' is not an assignment, expected class.id=value, such as tcp.web=down"
                                 .formatted(each));
             }
             values.put(
