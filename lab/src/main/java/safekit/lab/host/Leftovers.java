@@ -1,7 +1,11 @@
 package safekit.lab.host;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -21,6 +25,7 @@ final class Leftovers {
     static final Path ROOT = Path.of("/var/lib/sklab");
 
     private static final String OWNER = "owner";
+    private static final String LOCK = ".lock";
 
     /** The process id of the owner, and the time when that process started. */
     private static final Pattern OWNED_BY = Pattern.compile("(\\d{1,10}) (\\d+)");
@@ -40,15 +45,26 @@ final class Leftovers {
         }
     }
 
-    /** Removes every lab whose owner is dead; returns their names. */
+    /**
+     * Removes every lab whose owner is dead, and returns their names. Tests run in several JVMs,
+     * which take turns here.
+     */
     static synchronized List<String> removeDead() {
-        List<String> dead =
-                list(ROOT).stream()
-                        .filter(lab -> !isAlive(lab))
-                        .map(lab -> lab.getFileName().toString())
-                        .toList();
-        dead.forEach(Leftovers::remove);
-        return dead;
+        try (var lock =
+                        FileChannel.open(
+                                Files.createDirectories(ROOT).resolve(LOCK), CREATE, WRITE);
+                var _ = lock.lock()) {
+            // Existence is checked last: an owner may close its lab and exit after the listing.
+            List<String> dead =
+                    list(ROOT).stream()
+                            .filter(lab -> !isAlive(lab) && Files.isDirectory(lab))
+                            .map(lab -> lab.getFileName().toString())
+                            .toList();
+            dead.forEach(Leftovers::remove);
+            return dead;
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     /** Removes everything that carries the lab's name: processes, namespaces, disks, files. */
