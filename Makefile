@@ -12,6 +12,8 @@ SIM := $(JDK25)/bin/java -XX:+UseSerialGC -cp core/target/classes:sim/target/cla
 BENCH := $(JDK25)/bin/java --enable-native-access=safekit.lab -p lab/target/classes:bench/target/classes \
     $(if $(BEFORE),-Dsafekit.before=target/before/target/safekit) -m safekit.bench/safekit.bench.run.Main
 NPM_RUN := packaging/npm-run
+# packaging/prepare puts Node.js there if the machine has no suitable version.
+export PATH := $(CURDIR)/target/nodejs/bin:$(PATH)
 BUILT := target/safekit/Application_Modules/demo/notes.safe
 ROUNDS := 100
 POWER_OFFS = -Dpostgres.rounds=$(ROUNDS) -Dsqlite.rounds=$(ROUNDS) -Dmariadb.rounds=$(ROUNDS) \
