@@ -80,7 +80,7 @@ public final class LabHost {
     public String shellCommand() {
         var line = on().enter();
         line.add("env");
-        environment.forEach((variable, value) -> line.add(variable + "=" + value));
+        environment.forEach((variable, value) -> line.add("%s='%s'".formatted(variable, value)));
         line.add("bash");
         return String.join(" ", line);
     }
