@@ -246,7 +246,7 @@ test('a running module is stopped only with consent', async ({ page }) => {
 
   await page.goto(node1.url('/configuration/cluster'));
   await expect(page.getByRole('region', { name: 'node3' })).toContainText('Configuration locked');
-  await button(page, 'Unconfigure').click();
+  await button(page, 'Deconfigure').click();
   await expect(page.getByRole('checkbox', { name: 'node1' })).toBeDisabled();
   await review(page, 'cluster-unconfigure');
 
@@ -308,6 +308,7 @@ test('the pages work while a node is down, and nodes leave the cluster', async (
   await node3.safekit('cluster', 'config');
   const card = page.getByRole('region', { name: 'node3' });
   await expect(card).toContainText('another cluster configuration or key');
+  await expect(card).toContainText('choose “Configure the cluster”');
   await review(page, 'cluster-other-key');
   await node3.powerOff();
   await expect(card).toContainText(/Unreachable.*No heartbeat/);
@@ -348,10 +349,10 @@ test('the pages work while a node is down, and nodes leave the cluster', async (
   await review(page, 'cluster-result-removal');
 
   await button(page, 'Exit').click();
-  await button(page, 'Unconfigure').click();
+  await button(page, 'Deconfigure').click();
   await page.getByRole('checkbox', { name: 'node1' }).check();
   await page.getByRole('checkbox', { name: 'second' }).check();
-  await button(page, 'Unconfigure node1 and second').click();
+  await button(page, 'Deconfigure node1 and second').click();
   await expect(page.getByText(/(Succeeded|Started) on second/)).toBeVisible();
   await expect(page.getByText('Succeeded on node1')).toBeVisible();
   await review(page, 'cluster-unconfigured');

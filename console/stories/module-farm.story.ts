@@ -29,7 +29,7 @@ test('the health check and the timeline report a node that is down', async ({ pa
   await node3.powerOff();
   await expect(page.locator('[data-node=node3][data-state=unreachable]')).toBeVisible();
   await reviewTabs(page, 'module-farm-down', {
-    'Health check': 'node3 is unreachable.',
+    'Health check': 'only the nodes that answered',
     Timeline: 'The state changes of node3 cannot be shown.',
   });
 

@@ -84,6 +84,7 @@ test('a power cut, watched on both nodes', { tag: '@quick' }, async ({ page, bro
 
   await verdictIs(orphan, 'The current state is unknown.');
   await expect(tile(orphan, node2)).toHaveAttribute('data-stale');
+  await expect(tile(orphan, node2)).toContainText('Last update');
   await expect(orphan.getByRole('button', { name: 'Make node2 the primary' })).toBeDisabled();
   await review(orphan, 'monitoring-stale');
   await context.close();

@@ -62,13 +62,13 @@ test('form and XML are one text, which the product checks', async ({ page }) => 
   // Completion writes a value that the product refuses once a letter is added.
   const editor = await wizard.showXml();
   await editor.press('Control+Home');
-  for (let line = 1; line < 9; line++) await editor.press('ArrowDown');
+  for (let line = 1; line < 11; line++) await editor.press('ArrowDown');
   for (const key of ['End', 'ArrowLeft']) await editor.press(key);
   await editor.pressSequentially(' time');
   await page.getByRole('option', { name: /^timeout/ }).click();
   await editor.pressSequentially('="soon"');
   const findings = page.getByRole('list', { name: 'Errors and warnings' });
-  await expect(findings).toContainText(/Line 9: .*soon/);
+  await expect(findings).toContainText(/Line 11: .*soon/);
   await expect(page.locator('.cm-line', { has: page.locator('.cm-lintRange-error') })).toHaveText(
     '<heart timeout="soon">',
   );
@@ -317,7 +317,7 @@ test('files that cannot be edited, reloaded or applied are explained', async ({ 
   await openConsole(page, node1, '/configuration/modules/bare/config/');
   const wizard = new ModuleWizard(page);
   await wizard.goTo('scripts');
-  await expect(page.getByText('start_prim cannot be edited here')).toBeVisible();
+  await expect(page.getByText(/start_prim cannot be edited here.* SAFE is the/)).toBeVisible();
   await expect(page.getByText('will not run until userconfig.xml has a <user/>')).toBeVisible();
   await page.route('**/modules/bare/config', (route) => route.abort());
   await wizard.button('Reload').click();

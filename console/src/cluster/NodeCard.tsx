@@ -16,7 +16,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Trans, useTranslation } from 'react-i18next';
 import { api, result } from '../api/client';
 import type { Schema } from '../api/types';
-import { NO_HEARTBEAT, own } from '../live/cluster';
+import { NO_HEARTBEAT, OTHER_CLUSTER, own } from '../live/cluster';
 import { ErrorAlert } from '../ui/ErrorAlert';
 import { UnreachableLabel } from '../ui/StateLabel';
 import { capitalized, sentence } from '../ui/text';
@@ -62,6 +62,7 @@ export function NodeCard({ node, layout, applied, silence }: Props) {
           {silence && (
             <p>{silence === NO_HEARTBEAT ? t('noHeartbeat') : sentence(capitalized(silence))}</p>
           )}
+          {silence === OTHER_CLUSTER && <p>{t('home.differAdvice')}</p>}
           {applied && (
             <p>
               <Trans t={t} i18nKey="appliedOn" components={{ date: <Time at={applied.time} /> }} />

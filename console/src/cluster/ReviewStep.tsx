@@ -97,7 +97,12 @@ export function ReviewStep({ plan, before, after, isApplying, error, onApply, on
 
 type Translate = TFunction<'cluster'>;
 
-function effectsOf({ impact, joining, stopsModules }: Plan, t: Translate): string[] {
+function effectsOf(
+  { impact, joining, absent, unaware, stopsModules }: Plan,
+  t: Translate,
+): string[] {
+  // These nodes have a warning of their own, whose advice the error's could contradict.
+  const warned = [...absent.map(({ name }) => name), ...unaware];
   const isFirst = impact.nodes.length === 0;
   const isKnown = impact.nodes.every(({ error }) => !error);
   return [
@@ -106,7 +111,9 @@ function effectsOf({ impact, joining, stopsModules }: Plan, t: Translate): strin
     ...Object.entries(impact.renamed).map(([node, name]) => t('review.renamed', { node, name })),
     ...impact.removed.map((node) => t('review.removed', { node })),
     ...impact.nodes.flatMap(({ node, error, modules, warnings }) => [
-      ...(error ? [t('review.unchecked', { node, why: sentence(error) })] : []),
+      ...(error && !warned.includes(node)
+        ? [t('review.unchecked', { node, why: sentence(error) })]
+        : []),
       ...modules.map(({ module, running, effect, why }) => {
         const key = effect === 'STAYS_BEHIND' ? 'behind' : running ? 'stops' : 'cannotStart';
         return t(`review.${key}`, { module, node, why: sentence(why) });

@@ -4,6 +4,8 @@ export type ClusterEvent = Schema<'Event'>;
 
 /** What the API reports for a node when it knows no more specific reason. */
 export const NO_HEARTBEAT = 'nothing is heard of it';
+/** What it reports for a node whose messages are rejected. */
+export const OTHER_CLUSTER = 'it has another cluster configuration or key';
 
 /** A module on one node. */
 export interface Instance {

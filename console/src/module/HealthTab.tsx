@@ -84,6 +84,7 @@ function Findings({ results, time }: { results: Finding[]; time: number }) {
           <Title headingLevel="h2" size="md">
             {t('health.passed', { count: passed.length })}
           </Title>
+          {!passed.some(({ check }) => check === 'nodes') && <p>{t('health.incomplete')}</p>}
           <List isPlain>
             {passed.map(({ what }, index) => (
               <ListItem

@@ -114,8 +114,9 @@ function Age(props: Props) {
   const { view, target } = props;
   const time = target.isReachable ? (view.staleSince ?? target.since) : target.unreachableSince;
   if (time === undefined) return null;
+  const term = !target.isReachable ? 'lost' : isStale(props) ? 'updated' : 'changed';
   return (
-    <Fact term={t(isStale(props) ? 'node.lost' : 'node.changed')}>
+    <Fact term={t(`node.${term}`)}>
       <Ago at={time} />
     </Fact>
   );

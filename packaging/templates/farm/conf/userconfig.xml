@@ -5,7 +5,7 @@
   <macro name="SERVICES" value="service1, service2"/>
   <!-- Address that clients use; all nodes have it. -->
   <macro name="VIRTUAL_IP" value="10.1.0.126"/>
-  <!-- Port of the application; on_addr keeps a client on its server. -->
+  <!-- Port of the application; filtering on the source address keeps a client on its server. -->
   <macro name="PORT" value="80"/>
   <service mode="farm" boot="on">
     <farm>

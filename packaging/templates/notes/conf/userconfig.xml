@@ -1,9 +1,11 @@
 <!DOCTYPE safe>
 <!-- A small web application on a mirror, for trying out a failover. -->
 <safe>
-  <!-- Address that clients use, directory of the notes, port of the service. -->
+  <!-- Address that clients use; it follows the primary. -->
   <macro name="VIRTUAL_IP" value="10.1.0.126"/>
+  <!-- Directory that stores the notes and is replicated. -->
   <macro name="DIRECTORY" value="/safekit-notes"/>
+  <!-- TCP port of the service. -->
   <macro name="PORT" value="8080"/>
   <service mode="mirror">
     <heart>

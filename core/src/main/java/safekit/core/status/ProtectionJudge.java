@@ -89,8 +89,9 @@ public final class ProtectionJudge {
                     problem(
                             "the fence agent fails on " + nodes(agentDown),
                             "A node that cannot power off the other one waits when the heartbeats"
-                                    + " stop. Check the fence device, its network and its"
-                                    + " credentials. The log has the agent's error.",
+                                    + " stop; if it is primary, it stops the application. Check"
+                                    + " the fence device, its network and its credentials. The log"
+                                    + " has the agent's error.",
                             step(node, "log")));
         }
         for (String node : first(witnessDown)) {

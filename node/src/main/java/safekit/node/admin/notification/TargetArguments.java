@@ -201,7 +201,7 @@ record TargetArguments(Call call, @Nullable Target old, ClusterTargets secrets) 
         }
         String scheme = Objects.requireNonNullElse(uri.getScheme(), "").toLowerCase(Locale.ROOT);
         if (!scheme.matches("https?") || uri.getHost() == null || uri.getPort() > 65_535) {
-            throw new InvalidTarget("the URL must have the form https://HOST[:PORT]/PATH");
+            throw new InvalidTarget("the URL must have the form http[s]://HOST[:PORT]/PATH");
         }
         return scheme + "://" + uri.getHost() + (uri.getPort() < 0 ? "" : ":" + uri.getPort());
     }

@@ -136,7 +136,7 @@ record TargetHandlers(Home home, ClusterTargets targets, SenderService service, 
             if (node.state() == NotificationStatus.State.UNKNOWN
                     || unreached.containsKey(node.node())) {
                 call.warn(
-                        "Warning: %s has not applied the change: %s. It does so by itself as soon as it can; check with: safekit notification status"
+                        "Warning: %s has not applied the change: %s. The node will apply the change as soon as it can; check with: safekit notification status"
                                 .formatted(node.node(), error));
             } else if (error != null) {
                 call.warn("Warning: on %s: %s".formatted(node.node(), error));

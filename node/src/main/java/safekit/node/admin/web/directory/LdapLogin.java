@@ -213,7 +213,7 @@ public final class LdapLogin {
                 if (!isMissing(e)) {
                     throw e;
                 }
-                cause.append(", and the directory lacks the group in Define ")
+                cause.append(", and the directory lacks the group configured as ")
                         .append(LdapSettings.defineOf(group.getKey()));
             }
         }

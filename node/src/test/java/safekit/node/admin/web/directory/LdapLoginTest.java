@@ -119,7 +119,7 @@ class LdapLoginTest {
         assertThat(check("dave", "wrong")).isNull();
         CommandFailed failure = failure("dave");
         assertThat(failure.problem().code()).isEqualTo(Code.FORBIDDEN);
-        assertThat(failure).hasMessageContaining("lacks the group in Define admingroup");
+        assertThat(failure).hasMessageContaining("lacks the group configured as admingroup");
     }
 
     @Test
