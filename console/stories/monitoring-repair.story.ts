@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, type LabNode, openConsole, openLab, review, test, TRANSITION } from './support';
 import { choose, confirm, shows, tile, verdictIs } from './support/monitoring';
+import { editorText, ModuleWizard } from './support/wizard';
 
 const lab = openLab('mirror');
 const { node1, node2 } = lab;
@@ -246,6 +247,36 @@ test('a virtual IP address that another machine has is named as the cause', asyn
   await paired(page, node1, node2);
   await remedy(page, 'Turn automatic failover on for node2');
   await verdictIs(page, 'All is well.');
+});
+
+test('a failed start script leads from the headline to its output and its repair', async ({
+  page,
+}) => {
+  const mistake = 'cat /run/license || exit 1';
+  await node1.sh(`sed -i '2i ${mistake}' $SAFE/modules/notes/bin/start_prim`);
+  await node1.safekit('-H', 'node1,node2', '-E', 'notes');
+  await openConsole(page, node1);
+  await run(page, node1, 'Restart on node1');
+  await verdictIs(page, 'A start script of notes has failed.');
+  await shows(page, node1, 'PRIM Ready');
+  expect(await lab.client(`${HEALTH} || echo down`)).toBe('down');
+  await review(page, 'start-failed');
+
+  await page.getByRole('link', { name: 'Show the log of node1' }).click();
+  await page.getByText('Script start_prim exited with 1').click();
+  await expect(page.getByText('/run/license: No such file')).toBeVisible();
+  await review(page, 'start-failed-output');
+  await page.getByRole('link', { name: 'Edit the scripts' }).click();
+  await expect(page.getByRole('heading', { name: 'Edit the scripts' })).toBeVisible();
+  const wizard = new ModuleWizard(page);
+  const script = await editorText(await wizard.showScript('start_prim'));
+  await wizard.setScript('start_prim', script.replace(mistake, ''));
+  await wizard.apply();
+
+  await openConsole(page, node1);
+  await run(page, node1, 'Restart on node1');
+  await verdictIs(page, 'All is well.');
+  await paired(page, node1, node2);
 });
 
 test('a node that waits for its lost peer is started as primary', async ({ page }) => {

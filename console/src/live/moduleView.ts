@@ -34,12 +34,17 @@ export interface ModuleView {
   /** The level of the module's worst problem. */
   level: string;
   isInMaintenance: boolean;
+  /** A start script has failed without stopping the module. The report makes this only a notice. */
+  hasFailedStart: boolean;
   /** While the event stream is interrupted: when the connected node was last heard. */
   staleSince?: number;
 }
 
 const DRAWN =
   /^(state\.remote$|heartbeat\.|usersetting\.|farm\..*_0$|rfs\.(degraded|rei_progress|rei_eta|unreplicated_bytes)$)/;
+
+/** The findings of the report have no codes. */
+const FAILED_START = /^the script start_(prim|both) failed /;
 
 const BY_NAME = new Intl.Collator('en', { numeric: true });
 
@@ -84,6 +89,9 @@ export function moduleView(
     level: matter?.level ?? 'well',
     isInMaintenance: status.matters.some(
       (each) => each.module === module && each.suspension?.kind === 'maintenance',
+    ),
+    hasFailedStart: status.matters.some(
+      (each) => each.module === module && FAILED_START.test(each.what),
     ),
     staleSince: live.staleSince,
   };

@@ -89,8 +89,9 @@ function Views({ disagreement }: { disagreement: Disagreement }) {
 
 function Whereabouts({ status, modules }: Props) {
   const { t } = useTranslation('monitoring');
-  const running = modules.map(({ module, nodes, report }) => ({
+  const running = modules.map(({ module, nodes, report, hasFailedStart }) => ({
     module,
+    hasFailedStart,
     nodes: report?.serving ?? nodeNames(nodes.filter(isActive)),
   }));
   const heard = status.nodes.filter((each) => each.heard).length;
@@ -103,9 +104,12 @@ function Whereabouts({ status, modules }: Props) {
             total: modules.length,
           }),
         ]
-      : running.map(({ module, nodes }) =>
+      : running.map(({ module, nodes, hasFailedStart }) =>
           nodes.length > 0
-            ? t('verdict.runsOn', { module, nodes: formatList(nodes) })
+            ? t(hasFailedStart ? 'verdict.startedOn' : 'verdict.runsOn', {
+                module,
+                nodes: formatList(nodes),
+              })
             : t(`verdict.${nowhere}`, { module }),
         );
   return (

@@ -28,6 +28,14 @@ test('a module is not down if the events already show its new primary', () => {
   expect(between('PRIM Ready')).toBe('checking');
 });
 
+test('a failed start script is the headline, although the report is well', () => {
+  for (const facts of [mirror('PRIM Ready', 'SECOND Ready'), example('light', 'UP Ready')]) {
+    const view = { ...facts.view, hasFailedStart: true };
+    expect(verdict({ ...facts, view })).toBe('failedStart');
+    expect(summaryOf(view)).toMatchObject({ key: 'failedStart', tone: 'warning' });
+  }
+});
+
 test('a module that was running on a lost node is the headline', () => {
   expect(verdict(example('light', { state: 'UP Ready', link: 'lost' }))).toBe('maybeDown');
   expect(verdict(example('light', { state: 'STOP NotReady', link: 'lost' }))).toBe('silent');

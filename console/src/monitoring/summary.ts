@@ -54,6 +54,7 @@ function ofMirror(view: ModuleView, active: NodeView[], others: NodeView[]): Cho
   if (!primary || active.length > 1) return ['splitBrain', 'danger'];
   if (isChanging(primary)) return ['changingOn', 'info'];
   if (isFailing(view, primary)) return ['failing', 'danger'];
+  if (view.hasFailedStart) return ['failedStart', 'warning'];
   if (!peer) return ['single', 'warning'];
   if (!peer.isReachable) return ['peerUnreachable', 'warning'];
   if (isIn(peer, 'SECOND Transient') && isIn(primary, 'ALONE')) return ['resyncing', 'info'];
@@ -72,6 +73,7 @@ function ofFarm(view: ModuleView, active: NodeView[], others: NodeView[]): Choic
   if (active.every(isChanging)) return ['changingOn', 'info'];
   if (active.every((each) => isFailing(view, each))) return ['failing', 'danger'];
   if (active.some((each) => isFailing(view, each))) return ['partlyFailing', 'warning'];
+  if (view.hasFailedStart) return ['failedStart', 'warning'];
   if (others.length > 0) return ['partly', 'warning'];
   return [view.mode === 'farm' && active.length > 1 ? 'shared' : 'running', 'success'];
 }

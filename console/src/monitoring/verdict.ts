@@ -79,6 +79,7 @@ export interface Verdict {
     | 'planned'
     | 'setup'
     | 'silent'
+    | 'failedStart'
     | 'heartbeatDown'
     | 'checking'
     | 'well';
@@ -124,6 +125,8 @@ export function verdictOf({ status, modules, disagreements, isStale }: Facts): V
   }
   const lost = modules.filter(wasLostWhileRunning);
   if (lost.length > 0) return about('maybeDown', names(lost));
+  const doubtful = modules.filter((each) => each.hasFailedStart);
+  if (doubtful.length > 0) return { ...about('failedStart', names(doubtful)), tone: 'warning' };
   if (count === 0 && status.matters.some(isAboutSetup)) return { key: 'setup', tone: 'neutral' };
   if (status.level !== 'well') {
     return { key: count > 0 ? 'attention' : 'planned', tone: 'warning', count };

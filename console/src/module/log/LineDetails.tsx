@@ -1,14 +1,18 @@
 import { Title } from '@patternfly/react-core';
 import { useQuery } from '@tanstack/react-query';
 import { useTranslation } from 'react-i18next';
+import { Link } from 'react-router';
 import { api, result } from '../../api/client';
+import { useStatus } from '../../live/hooks';
+import { wizardPath } from '../../modules/installed';
+import { useHasRole } from '../../session/role';
 import { formatBytes } from '../../ui/format';
 import { Output } from '../../ui/Output';
 import { Time } from '../../ui/Time';
 import { FromNode } from '../FromNode';
 import { SidePanel } from '../SidePanel';
 import { useTab } from '../tab';
-import { ALL_LEVELS, type LogLine, verboseRun } from './log';
+import { ALL_LEVELS, type LogLine, scriptStartOf, verboseRun } from './log';
 import { logQuery } from './queries';
 
 const MAX_LINES = 200;
@@ -27,20 +31,20 @@ export function LineDetails({ id, onClose }: { id: number; onClose: () => void }
   return (
     <SidePanel title={t('log.selected')} onClose={onClose}>
       <FromNode node={node} query={query}>
-        {({ lines: [line, ...earlier], more }) =>
-          line?.id === id ? (
+        {({ lines: [line, ...earlier], more }) => {
+          if (line?.id !== id) return <p>{t('log.gone')}</p>;
+          const start = scriptStartOf(line, earlier);
+          return (
             <>
               <Entries lines={[line]} />
-              {line.level === 'S' ? (
-                <ScriptOutput id={id} />
+              {start ? (
+                <ScriptOutput id={start.id} />
               ) : (
                 <VerboseLines earlier={earlier} more={more} />
               )}
             </>
-          ) : (
-            <p>{t('log.gone')}</p>
-          )
-        }
+          );
+        }}
       </FromNode>
     </SidePanel>
   );
@@ -105,6 +109,16 @@ function ScriptOutput({ id }: { id: number }) {
           </>
         )}
       </FromNode>
+      <EditScripts />
     </>
   );
+}
+
+/** The wizard edits the files of the connected node, which must therefore have the module. */
+function EditScripts() {
+  const { t } = useTranslation('module');
+  const { module, nodes } = useTab();
+  const connected = useStatus().data?.node;
+  if (!useHasRole('ADMIN') || !nodes.some(({ name }) => name === connected)) return null;
+  return <Link to={`${wizardPath(module)}?step=scripts`}>{t('log.editScripts')}</Link>;
 }

@@ -1,5 +1,14 @@
 import { expect, test } from 'vitest';
-import { countNew, filterOf, fromField, idOf, type LogLine, toField, verboseRun } from './log';
+import {
+  countNew,
+  filterOf,
+  fromField,
+  idOf,
+  type LogLine,
+  scriptStartOf,
+  toField,
+  verboseRun,
+} from './log';
 
 function line(id: number, level: LogLine['level'] = 'E'): LogLine {
   return { id, level, time: '', origin: '', key: 0, text: '' };
@@ -32,4 +41,16 @@ test('a time survives its field in both time zones', () => {
   const time = '2026-12-20T09:14:02Z';
   for (const utc of [true, false]) expect(fromField(toField(time, utc), utc)).toBe(time);
   expect(fromField('', true)).toBe('');
+});
+
+test('the failure of a script leads to the output of its last run', () => {
+  const earlier = ['checker', 'stop_prim "force"', 'stop_prim'].map((script, index) => ({
+    ...line(3 - index, 'S'),
+    text: `Script ${script} > userlog.ulog`,
+  }));
+  const startOf = (text: string) => scriptStartOf({ ...line(4), text }, earlier)?.id;
+  expect(startOf('Script stop_prim exited with 1')).toBe(2);
+  expect(startOf('Script stop_prim "force" killed after 300 s (forcestoptimeout)')).toBe(2);
+  expect(startOf('Script start_prim exited with 1')).toBeUndefined();
+  expect(startOf('Local state PRIM Ready')).toBeUndefined();
 });

@@ -61,3 +61,11 @@ export function fromField(value: string, utc: boolean): string {
   const time = new Date(value + (utc ? 'Z' : ''));
   return value && !Number.isNaN(time.getTime()) ? time.toISOString().slice(0, 19) + 'Z' : '';
 }
+
+/** The line that began the script which this line is about, if any. Only that one has the output. */
+export function scriptStartOf(line: LogLine, earlier: LogLine[]): LogLine | undefined {
+  if (line.level === 'S') return line;
+  const script = /^Script (\S+) .*(exited with|killed after) /.exec(line.text)?.[1];
+  if (script === undefined) return undefined;
+  return earlier.find(({ level, text }) => level === 'S' && text.split(' ')[1] === script);
+}

@@ -8,7 +8,7 @@ public final class FailedScript {
 
     /**
      * Only a notice: exit codes of start scripts have no effect, so a working script may well end
-     * with a command that fails.
+     * with a command that fails. The web console recognizes the notice by its first words.
      */
     public static ReportedProblem notice(String module, String script) {
         var matter =
