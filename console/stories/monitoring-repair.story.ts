@@ -71,7 +71,7 @@ test('a split brain is the headline, and its remedies repair it', async ({ page 
   const problems = page.getByRole('region', { name: 'Problems' });
   await lab.cut(node1, node2, 'default');
   await expect(page.getByText('Heartbeat on default Down')).toBeVisible({ timeout: TRANSITION });
-  await expect(page.getByText('Heartbeat on private (flow) Up')).toBeVisible();
+  await expect(page.getByText('Heartbeat on private Up')).toBeVisible();
   await expect(page.getByText('can take over, but a heartbeat network is down')).toBeVisible();
   await verdictIs(page, 'A heartbeat network of notes is down.');
   await review(page, 'heartbeat-down');
@@ -272,9 +272,10 @@ test('a failed start script leads from the headline to its output and its repair
   const script = await editorText(await wizard.showScript('start_prim'));
   await wizard.setScript('start_prim', script.replace(mistake, ''));
   await wizard.apply();
+  await review(page, 'start-failed-applied');
+  await wizard.confirm('Restart on node1');
 
   await openConsole(page, node1);
-  await run(page, node1, 'Restart on node1');
   await verdictIs(page, 'All is well.');
   await paired(page, node1, node2);
 });

@@ -41,6 +41,11 @@ describe('a dialog', () => {
     ]);
   });
 
+  test('that is forced does not promise the protection of an arbiter', () => {
+    const alone = mirror('WAIT NotReady', { state: 'PRIM Ready', link: 'lost' });
+    expect(effectsOf(on('node1', 'primforce'), alone).service).toBe('forceBlind');
+  });
+
   test('says so if the other node is known to have newer data', () => {
     const parted = { state: 'STOP NotReady', copy: 'same' };
     const behind = mirror(parted, 'STOP NotReady');

@@ -40,7 +40,7 @@ export function effectsOf({ kind, node }: Action, view?: ModuleView): Effects {
       return withData(primEffects(others, isOutdated));
     case 'primforce':
       return withData({
-        ...primEffects(others, isOutdated),
+        service: others.every((each) => each.isReachable) ? 'prim' : 'forceBlind',
         data: isOutdated ? 'forcedOutdated' : 'forced',
         risk: 'loss',
       });
@@ -80,7 +80,7 @@ function startEffects(mode: string | undefined, others: NodeView[]): Effects {
 }
 
 function primEffects(others: NodeView[], isOutdated: boolean): Effects {
-  if (isOutdated) return { service: 'prim', data: 'outdated', risk: 'loss' };
+  if (isOutdated) return { service: 'refused', data: 'outdated', risk: 'loss' };
   if (others.some((each) => !each.isReachable)) {
     return { service: 'primBlind', data: 'peerUnknown', risk: 'loss' };
   }

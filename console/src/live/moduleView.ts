@@ -90,11 +90,13 @@ export function moduleView(
     isInMaintenance: status.matters.some(
       (each) => each.module === module && each.suspension?.kind === 'maintenance',
     ),
-    hasFailedStart: status.matters.some(
-      (each) => each.module === module && FAILED_START.test(each.what),
-    ),
+    hasFailedStart: failedStarts(module, status).length > 0,
     staleSince: live.staleSince,
   };
+}
+
+export function failedStarts(module: string, { matters }: Status): Status['matters'] {
+  return matters.filter((each) => each.module === module && FAILED_START.test(each.what));
 }
 
 function nodeView(module: string, node: string, status: Status, live: LiveState): NodeView {

@@ -101,7 +101,7 @@ function HeartbeatWire(props: { view: ModuleView; heartbeat: Schema<'LayoutHeart
     <Wire
       view={props.view}
       tone={tone}
-      name={t(ident === lan || !lan ? 'heartbeat.title' : 'heartbeat.onLan', {
+      name={t(ident === lan || ident === 'flow' || !lan ? 'heartbeat.title' : 'heartbeat.onLan', {
         ident,
         lan: lan || ident,
       })}

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Link } from 'react-router';
 import type { ModuleView } from '../live/moduleView';
 import type { Tone } from './summary';
 import { ToneIcon } from './ToneIcon';
@@ -21,7 +22,13 @@ export function Protection({ view }: { view: Pick<ModuleView, 'protection' | 'st
   return (
     <p className="sk-sentence">
       <ToneIcon tone={tone} />
-      {isAbsent ? t('protection.absent') : t(`protection.${health}`, { name })}
+      {isAbsent ? (
+        <span>
+          {t('protection.absent')} <Link to="/manual/split-brain">{t('protection.learn')}</Link>
+        </span>
+      ) : (
+        t(`protection.${health}`, { name })
+      )}
     </p>
   );
 }

@@ -38,7 +38,9 @@ test('a failed start script is the headline, although the report is well', () =>
 
 test('a module that was running on a lost node is the headline', () => {
   expect(verdict(example('light', { state: 'UP Ready', link: 'lost' }))).toBe('maybeDown');
-  expect(verdict(example('light', { state: 'STOP NotReady', link: 'lost' }))).toBe('silent');
+  const stopped = example('light', { state: 'STOP NotReady', link: 'lost' });
+  expect(verdict(stopped)).toBe('silent');
+  expect(summaryOf(stopped.view).key).toBe('stoppedWhenLost');
 });
 
 test('a disagreement is the headline, but a last known state is none', () => {

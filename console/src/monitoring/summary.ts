@@ -36,7 +36,12 @@ type Choice = [Summary['key'], Tone];
 
 function withoutActiveNode(view: ModuleView): Choice {
   if (view.nodes.some(isChanging)) return ['changing', 'info'];
-  if (view.nodes.some((each) => !each.isReachable)) return ['unknown', 'danger'];
+  if (view.nodes.some((each) => !each.isReachable)) {
+    const wasStopped = view.nodes.every(
+      (each) => !each.isReachable && each.state.startsWith('STOP'),
+    );
+    return wasStopped ? ['stoppedWhenLost', 'unknown'] : ['unknown', 'danger'];
+  }
   if (needsFirstStart(view)) return ['neverStarted', 'neutral'];
   const isMeant = view.level !== 'down' && view.nodes.every((each) => isIn(each, 'STOP'));
   if (!isMeant) return ['down', 'danger'];

@@ -17,6 +17,7 @@ export function NodeMenu() {
   const { t } = useTranslation('shell');
   const [isOpen, setOpen] = useState(false);
   const { connected, nodes } = useNodes();
+  const isStale = useLive((live) => live.staleSince !== undefined);
   return (
     <Dropdown
       isOpen={isOpen}
@@ -32,7 +33,9 @@ export function NodeMenu() {
           isExpanded={isOpen}
           onClick={() => setOpen(!isOpen)}
         >
-          <span className="sk-wide-only">{t('nodes.connectedTo')} </span>
+          <span className="sk-wide-only">
+            {t(isStale ? 'nodes.reconnectingTo' : 'nodes.connectedTo')}{' '}
+          </span>
           <b>{connected}</b>
         </MenuToggle>
       )}

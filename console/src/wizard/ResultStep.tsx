@@ -9,6 +9,7 @@ import { Output } from '../ui/Output';
 import { conflicts } from './draft';
 import { NodeRow } from './NodeRow';
 import { linesOfNode } from './plan';
+import { RestartOffer } from './RestartOffer';
 import { StartOffer } from './StartOffer';
 import type { Editing } from './useEditing';
 import { OutdatedError, type Submission } from './useSubmission';
@@ -36,6 +37,7 @@ export function ResultStep({ editing, submission, validation }: Props) {
         </ul>
       )}
       {data?.exported && <StartOffer module={module} />}
+      {data?.exported && <RestartOffer module={module} />}
     </>
   );
 }

@@ -6,7 +6,7 @@ import { verdictIs } from './monitoring';
 const lab = openLab('mirror');
 
 test('the screenshot in the README', async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 700 });
+  await page.setViewportSize({ width: 1280, height: 750 });
   await openConsole(page, lab.node1);
   await verdictIs(page, 'All is well.');
   await page.getByText('Replication to node2 In sync').waitFor();

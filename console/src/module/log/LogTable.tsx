@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Time } from '../../ui/Time';
 import { DataTable } from '../DataTable';
-import type { LogLine } from './log';
+import { failedScript, type LogLine } from './log';
 
 const COLORS = {
   C: 'red',
@@ -45,7 +45,11 @@ export function LogTable({ lines, selected, onSelect }: Props) {
             </Td>
             <Td modifier="nowrap">{origin}</Td>
             <Td modifier="nowrap">
-              <Label isCompact color={COLORS[level]}>
+              <Label
+                isCompact
+                color={COLORS[level]}
+                status={failedScript(text) ? 'warning' : undefined}
+              >
                 {t(`log.level.${level}`)}
               </Label>
             </Td>

@@ -62,10 +62,15 @@ export function fromField(value: string, utc: boolean): string {
   return value && !Number.isNaN(time.getTime()) ? time.toISOString().slice(0, 19) + 'Z' : '';
 }
 
+/** The name of the script whose failure a message reports, if any. */
+export function failedScript(text: string): string | undefined {
+  return /^Script (\S+) .*(exited with|killed after) /.exec(text)?.[1];
+}
+
 /** The line that began the script which this line is about, if any. Only that one has the output. */
 export function scriptStartOf(line: LogLine, earlier: LogLine[]): LogLine | undefined {
   if (line.level === 'S') return line;
-  const script = /^Script (\S+) .*(exited with|killed after) /.exec(line.text)?.[1];
+  const script = failedScript(line.text);
   if (script === undefined) return undefined;
   return earlier.find(({ level, text }) => level === 'S' && text.split(' ')[1] === script);
 }

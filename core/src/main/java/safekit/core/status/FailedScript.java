@@ -17,9 +17,14 @@ public final class FailedScript {
                         module,
                         "the script %s failed on %s, so the application may not be running"
                                 .formatted(script, ReportedProblem.NODE),
-                        "A start script must stop the module itself when the application does not"
-                                + " start. If the application works, end the script with exit 0.",
-                        List.of(new Matter.Step("", "safekit log -m " + module)));
+                        "The module stays started, because an exit code does not stop it."
+                                + " If the application works, end the script with exit 0.",
+                        List.of(
+                                new Matter.Step("", "safekit log -m " + module),
+                                new Matter.Step(
+                                        "When the cause is fixed",
+                                        "",
+                                        "safekit restart -m " + module)));
         return new ReportedProblem(matter, ReportedProblem.Impact.NONE);
     }
 }
