@@ -90,7 +90,7 @@ class SeveralNodesTest extends OnTwoNodes {
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err())
                 .contains("node1: ", "safe/service@failover changes from 'on' to 'off'")
-                .contains("so it was not applied on any node");
+                .contains("so all nodes keep the one that they had");
         assertThat(node1.sh("cat " + FILE).out()).isEqualTo(before);
         assertThat(node1.attempt("confinfo").out()).isEqualTo(active);
         assertThat(node1.safekit("cmdlog").out())

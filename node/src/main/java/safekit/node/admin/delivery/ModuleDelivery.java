@@ -145,7 +145,7 @@ public final class ModuleDelivery {
         }
         throw new CommandFailed(
                 Problem.Code.FAILED,
-                "%s did not accept the configuration of %s, so it was not applied on any node"
+                "%s does not take the configuration of %s, so all nodes keep the one that they had"
                         .formatted(result.refused(), module));
     }
 
