@@ -6,13 +6,9 @@ export interface ManualText {
   images: string[];
 }
 
-const files = import.meta.glob<ManualText>(
-  [
-    '../../../docs/manual/*.md',
-    '../../../docs/{applications,durability,farm,filesystem,removing,status}.md',
-  ],
-  { import: 'default' },
-);
+const files = import.meta.glob<ManualText>(['../../../docs/manual/*.md', '../../../docs/farm.md'], {
+  import: 'default',
+});
 
 /** Loads each page, by the name of its file without ".md". */
 export const pages = new Map(

@@ -22,7 +22,7 @@ import safekit.core.status.StatusReport;
 import safekit.core.status.Suspension;
 
 /**
- * The result of {@code status}. docs/status.md describes its members.
+ * The result of {@code status}. docs/manual/status.md describes its members.
  *
  * @param level {@code well}, {@code attention} or {@code down}
  * @param node the node that produced the report; empty without a cluster
