@@ -3,7 +3,7 @@ import { Marked, Renderer, type Tokens } from 'marked';
 import type { Plugin } from 'vite';
 
 /** Keep this in step with the patterns in src/manual/pages.ts, which must be literals. */
-const OTHER_PAGES = ['applications', 'durability', 'farm', 'filesystem', 'removing', 'status'];
+const OTHER_PAGES = ['farm'];
 
 const DOCS = resolve(import.meta.dirname, '../../docs');
 
