@@ -148,8 +148,8 @@ demo: prepare-demo $(BUILT)
 	    -m safekit.lab/safekit.lab.demo.Main $(ARGS)
 
 # Only when a source is newer: tests, demo and figures need a tree, not a new one.
-$(BUILT): $(shell find core/src/main api/src/main linux/src/main replication/src/main node/src/main \
-    cli/src/main web/src/main packaging pom.xml console docs/manual docs/*.md \
+$(BUILT): $(shell find $(addsuffix /src/main,core api linux replication node module safeadmin cli web \
+    notifier) packaging pom.xml console docs/manual docs/*.md \
     \( -name target -o -path console/node_modules -o -path console/stories \) -prune -o -type f -print)
 	packaging/dist
 

@@ -15,6 +15,8 @@
     <module>linux</module>
     <module>replication</module>
     <module>node</module>
+    <module>module</module>
+    <module>safeadmin</module>
     <module>cli</module>
     <module>web</module>
     <module>notifier</module>
@@ -39,6 +41,8 @@
     <part.output>target</part.output>
     <!-- Words given to the test JVM, so that a test part can add its own. -->
     <test.jvm.arguments/>
+    <!-- Test helpers that several parts share. Each part compiles them with its own tests. -->
+    <test.fixtures>${project.basedir}/src/fixtures/java</test.fixtures>
     <!-- Most tests end before Java's slower second compiler has paid off. Parts that compute say 4. -->
     <test.compiler.level>1</test.compiler.level>
     <!-- So many test classes of a part run side by side, each in a JVM of its own. With more than one
@@ -182,6 +186,17 @@
             <arg>-J-XX:+UseSerialGC</arg>
           </compilerArgs>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.build.testSourceDirectory}</root>
+                <root>${test.fixtures}</root>
+              </compileSourceRoots>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
@@ -248,6 +263,9 @@
             <version>${spotless.version}</version>
             <configuration>
               <java>
+                <includes>
+                  <include>src/*/java/**/*.java</include>
+                </includes>
                 <googleJavaFormat>
                   <version>${google-java-format.version}</version>
                   <style>AOSP</style>

@@ -25,7 +25,13 @@
     </dependency>
     <dependency>
       <groupId>io.github.safekit-linux</groupId>
-      <artifactId>safekit-node</artifactId>
+      <artifactId>safekit-module</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.github.safekit-linux</groupId>
+      <artifactId>safekit-safeadmin</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>

@@ -7,7 +7,11 @@
     <version>1.0.0-SNAPSHOT</version>
   </parent>
   <artifactId>safekit-node</artifactId>
-  <name>node: the daemon safeadmin and the module process</name>
+  <name>node: what safeadmin and the module process share</name>
+
+  <properties>
+    <test.fixtures>${maven.multiModuleProjectDirectory}/node/src/fixtures/java</test.fixtures>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -26,11 +30,6 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <groupId>io.github.safekit-linux</groupId>
-      <artifactId>safekit-replication</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
       <groupId>org.xerial</groupId>
       <artifactId>sqlite-jdbc</artifactId>
       <version>3.54.1.0</version>
@@ -39,26 +38,7 @@
       <groupId>tools.jackson.jr</groupId>
       <artifactId>jackson-jr-objects</artifactId>
       <version>3.3.0</version>
-    </dependency>
-    <dependency>
-      <groupId>at.favre.lib</groupId>
-      <artifactId>bcrypt</artifactId>
-      <version>0.10.2</version>
-    </dependency>
-    <dependency>
-      <groupId>commons-codec</groupId>
-      <artifactId>commons-codec</artifactId>
-      <version>1.23.0</version>
-    </dependency>
-    <dependency>
-      <groupId>com.unboundid</groupId>
-      <artifactId>unboundid-ldapsdk</artifactId>
-      <version>7.0.6</version>
-    </dependency>
-    <dependency>
-      <groupId>com.nimbusds</groupId>
-      <artifactId>oauth2-oidc-sdk</artifactId>
-      <version>11.39</version>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

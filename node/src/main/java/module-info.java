@@ -1,31 +1,35 @@
 import org.jspecify.annotations.NullMarked;
 
-/** The daemon safeadmin and the module process. */
+/** What safeadmin and the module process share. */
 @NullMarked
 module safekit.node {
     requires static transitive org.jspecify;
     requires java.net.http;
     requires transitive java.sql;
-    requires bcrypt;
-    requires com.nimbusds.jose.jwt;
     requires jdk.httpserver;
     requires jdk.net;
-    requires json.smart;
-    requires oauth2.oidc.sdk;
-    requires org.apache.commons.codec;
     requires org.xerial.sqlitejdbc;
     requires transitive safekit.api;
     requires transitive safekit.core;
     requires transitive safekit.linux;
-    requires safekit.replication;
-    requires tools.jackson.jr.ob;
-    requires unboundid.ldapsdk;
 
+    exports safekit.node.address;
+    exports safekit.node.cluster;
+    exports safekit.node.disk;
+    exports safekit.node.errd;
+    exports safekit.node.event;
+    exports safekit.node.farm;
+    exports safekit.node.fencing;
+    exports safekit.node.heartbeat;
     exports safekit.node.home;
+    exports safekit.node.local;
+    exports safekit.node.member;
+    exports safekit.node.order;
+    exports safekit.node.problem;
+    exports safekit.node.script;
+    exports safekit.node.setup;
+    exports safekit.node.socket;
     exports safekit.node.store;
-
-    opens safekit.node.admin.notification to
-            tools.jackson.jr.ob;
-    opens safekit.node.admin.web.account to
-            tools.jackson.jr.ob;
+    exports safekit.node.systemd;
+    exports safekit.node.web;
 }

@@ -14,8 +14,6 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** How the classes of all parts are laid out in rooms, which are packages. */
 class RoomsTest {
@@ -75,18 +73,6 @@ class RoomsTest {
         assertThat(ALL.stream().map(JavaClass::getPackageName).distinct())
                 .filteredOn(name -> name.startsWith("safekit.replication"))
                 .containsExactlyInAnyOrderElementsOf(REPLICATION);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"safekit.node.admin..", "safekit.node.module.."})
-    void nothing_outside_of_a_program_uses_its_packages(String program) {
-        noClasses()
-                .that()
-                .resideOutsideOfPackage(program)
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage(program)
-                .check(ALL);
     }
 
     @Test

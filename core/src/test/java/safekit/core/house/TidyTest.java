@@ -164,7 +164,7 @@ class TidyTest {
                         "sim",
                         "linux",
                         "replication",
-                        "node",
+                        "node", "module", "safeadmin",
                         "cli",
                         "notifier",
                         "lab",

@@ -14,6 +14,8 @@ public final class CollectedReports implements Reporter {
         return List.copyOf(lines);
     }
 
+    public CollectedReports() {}
+
     @Override
     public void step(String text) {
         lines.add(text);

@@ -43,6 +43,8 @@ public final class ProblemBoard implements AutoCloseable {
         List<ReportedProblem> find() throws IOException;
     }
 
+    public ProblemBoard() {}
+
     /** Sets what is run after each change, on the thread that made it. */
     public void setListener(Runnable changed) {
         listener = changed;

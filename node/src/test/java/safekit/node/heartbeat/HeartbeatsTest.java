@@ -22,6 +22,7 @@ import safekit.core.mirror.Verb;
 import safekit.core.wire.ClusterKey;
 import safekit.core.wire.Header;
 import safekit.core.wire.Identity;
+import safekit.node.fixture.HeardBeats;
 
 /** Sends heartbeats through real sockets on the loopback interface. */
 final class HeartbeatsTest {

@@ -9,8 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.core.script.ScriptCall;
+import safekit.node.fixture.TestHome;
 import safekit.node.home.ModuleHome;
-import safekit.node.module.TestHome;
 import safekit.node.setup.ActiveConfig;
 
 class ScriptsTest {

@@ -11,8 +11,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.node.cluster.ClusterFiles;
+import safekit.node.fixture.TestHome;
 import safekit.node.heartbeat.Route;
-import safekit.node.module.TestHome;
 
 /** Configures a mirror module for two nodes of a cluster of three. */
 class KeptPairTest {

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
-import safekit.node.admin.operation.Json;
+import tools.jackson.jr.ob.JSON;
 
 /** Port 9010 in front of a small server, which stands for the web service. */
 class WebEntranceTest {
@@ -165,7 +165,7 @@ class WebEntranceTest {
                 .doesNotContain("script");
         String problem = all(send("POST /api/v1.0/modules"));
         assertThat(problem).startsWith("HTTP/1.1 503").contains("application/problem+json");
-        assertThat(Json.readObject(problem.substring(problem.indexOf('{'))))
+        assertThat(JSON.std.mapFrom(problem.substring(problem.indexOf('{'))))
                 .containsEntry("status", 503)
                 .containsEntry("commands", List.of("safekit webservercfg"));
     }

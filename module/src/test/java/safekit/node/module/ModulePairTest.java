@@ -19,6 +19,8 @@ import safekit.core.failover.ResourceLimit;
 import safekit.core.mirror.Command;
 import safekit.core.mirror.Order;
 import safekit.node.address.Addresses;
+import safekit.node.fixture.Deadline;
+import safekit.node.fixture.TestHome;
 import safekit.node.module.replication.Replication;
 
 /** Runs two modules with real heartbeats, scripts and files. Only the replication is a stub. */

@@ -1,4 +1,4 @@
-package safekit.node.module;
+package safekit.node.admin.warden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.core.config.module.ModuleConfig;
-import safekit.node.admin.warden.Leftovers;
+import safekit.node.fixture.TestHome;
 import safekit.node.setup.ActiveConfig;
 import safekit.node.store.ModuleLog;
 

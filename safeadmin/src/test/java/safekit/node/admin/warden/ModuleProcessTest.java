@@ -1,4 +1,4 @@
-package safekit.node.module;
+package safekit.node.admin.warden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,7 +24,8 @@ import safekit.core.local.LocalMessage;
 import safekit.linux.net.Interfaces;
 import safekit.linux.net.VirtualAddress;
 import safekit.linux.process.ProcessIdentity;
-import safekit.node.admin.warden.Leftovers;
+import safekit.node.fixture.Deadline;
+import safekit.node.fixture.TestHome;
 import safekit.node.setup.ModuleSetup;
 import safekit.node.store.ExitCode;
 import safekit.node.store.ModuleLog;
@@ -32,7 +33,7 @@ import safekit.node.store.ModuleLog;
 /**
  * Starts a real module process with a virtual address on the loopback interface, as safeadmin does.
  */
-final class MainTest {
+final class ModuleProcessTest {
     private static final String ADDRESS = "127.84.30.100";
     private static final String VIP =
             """
@@ -95,7 +96,7 @@ final class MainTest {
                 .isEqualTo("Error: the module is already started (ALONE Ready)\nexit 1");
         assertThat(ask("order", "stop", "0", "0", "called by root")).isEqualTo("exit 0");
         assertThat(process.waitFor(20, TimeUnit.SECONDS)).isTrue();
-        assertThat(process.exitValue()).isEqualTo(ModuleProcess.ENDED);
+        assertThat(process.exitValue()).isZero();
         assertThat(addressIsHere()).isFalse();
         assertThat(home.module.socket()).doesNotExist();
         assertThat(ExitCode.of(home.module, 2L << 16)).isZero();
@@ -109,7 +110,7 @@ final class MainTest {
         await("Local state ALONE Ready");
         Process second = launch(3, "prim");
         assertThat(second.waitFor(20, TimeUnit.SECONDS)).isTrue();
-        assertThat(second.exitValue()).isEqualTo(ModuleProcess.HELD);
+        assertThat(second.exitValue()).as("the process lock is held").isEqualTo(3);
         assertThat(ask("pulse")).startsWith("ALONE ALONE Ready 131072 ");
         started = first;
     }
@@ -150,15 +151,16 @@ final class MainTest {
         var words = new ArrayList<String>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.addAll(List.of("-XX:+UseSerialGC", "-Xmx64m"));
-        String modules = System.getProperty("jdk.module.path", "");
-        if (modules.isEmpty()) {
-            words.add("--enable-native-access=ALL-UNNAMED");
-            words.addAll(List.of("-cp", System.getProperty("java.class.path")));
-            words.add("safekit.node.module.Main");
-        } else {
-            words.add("--enable-native-access=safekit.linux,org.xerial.sqlitejdbc");
-            words.addAll(List.of("-p", modules, "-m", "safekit.node/safekit.node.module.Main"));
-        }
+        String classes =
+                System.getProperty("java.class.path")
+                        + ":"
+                        + System.getProperty("jdk.module.path", "");
+        words.addAll(
+                List.of(
+                        "--enable-native-access=ALL-UNNAMED",
+                        "-cp",
+                        classes,
+                        "safekit.node.module.Main"));
         Path safe = home.module.home().safe();
         words.addAll(
                 List.of(

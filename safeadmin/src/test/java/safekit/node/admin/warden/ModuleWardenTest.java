@@ -19,9 +19,9 @@ import safekit.core.generation.Tuple;
 import safekit.core.mirror.Beat;
 import safekit.core.mirror.Phase;
 import safekit.core.mirror.Verb;
-import safekit.node.heartbeat.HeardBeats;
+import safekit.node.fixture.HeardBeats;
+import safekit.node.fixture.TestHome;
 import safekit.node.heartbeat.Heartbeats;
-import safekit.node.module.TestHome;
 import safekit.node.setup.ModuleSetup;
 import safekit.node.store.TupleFile;
 

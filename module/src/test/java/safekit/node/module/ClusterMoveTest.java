@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.core.mirror.Command;
 import safekit.node.cluster.ClusterFiles;
+import safekit.node.fixture.TestHome;
 import safekit.node.module.replication.Replication;
 import safekit.node.setup.ActiveCluster;
 

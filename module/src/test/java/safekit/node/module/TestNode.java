@@ -6,6 +6,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import safekit.core.mirror.Command;
 import safekit.core.mirror.Order;
 import safekit.node.address.Addresses;
+import safekit.node.fixture.Deadline;
+import safekit.node.fixture.TestHome;
 import safekit.node.module.replication.Replication;
 import safekit.node.module.report.Journal;
 import safekit.node.script.LeftScript;

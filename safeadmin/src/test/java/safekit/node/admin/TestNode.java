@@ -167,7 +167,8 @@ final class TestNode implements AutoCloseable {
                         ROOT.resolve("linux/target/classes").toString(),
                         ROOT.resolve("replication/target/classes").toString(),
                         ROOT.resolve("node/target/classes").toString(),
-                        ROOT.resolve("node/target/test-classes").toString());
+                        ROOT.resolve("safeadmin/target/classes").toString(),
+                        ROOT.resolve("safeadmin/target/test-classes").toString());
         Launcher launcher =
                 Launcher.command(
                         List.of(

@@ -53,7 +53,8 @@ class AloneTest {
             words.addAll(List.of("-cp", System.getProperty("java.class.path")));
             words.add(Main.class.getName());
         } else {
-            words.addAll(List.of("-p", modules, "-m", "safekit.node/" + Main.class.getName()));
+            words.addAll(
+                    List.of("-p", modules, "-m", "safekit.node.admin/" + Main.class.getName()));
         }
         words.addAll(
                 List.of(directory.resolve("safe").toString(), directory.resolve("var").toString()));

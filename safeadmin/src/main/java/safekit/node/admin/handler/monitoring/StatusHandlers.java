@@ -30,7 +30,9 @@ import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.home.Home;
 
-/** Reports where modules run, whether their data is safe, and what to fix (docs/manual/status.md). */
+/**
+ * Reports where modules run, whether their data is safe, and what to fix (docs/manual/status.md).
+ */
 public record StatusHandlers(
         Home home,
         Modules modules,

@@ -14,6 +14,8 @@ import safekit.core.wire.ResourcesCodec;
 import safekit.linux.net.MacAddress;
 import safekit.linux.net.NeighbourTable;
 import safekit.node.cluster.ClusterFiles;
+import safekit.node.fixture.Deadline;
+import safekit.node.fixture.TestHome;
 import safekit.node.setup.ModuleSetup;
 
 class PeerNeighboursTest {
