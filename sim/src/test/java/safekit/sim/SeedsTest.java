@@ -45,6 +45,12 @@ class SeedsTest {
         assertThat(Simulation.run(9281, options).violation()).isEmpty();
     }
 
+    /** The peer starts during the pause, and steps down before it is seen as primary. */
+    @Test
+    void clients_return_to_a_lone_primary_after_its_pause() {
+        assertThat(Simulation.run(957, SimulationOptions.withoutData(false)).violation()).isEmpty();
+    }
+
     @Test
     void no_seed_without_replicated_directories_breaks_an_invariant() {
         List<String> violations = new ArrayList<>();

@@ -32,6 +32,7 @@ final class RunningTime {
     private static void paused(Move move, long pause) {
         MirrorState s = move.s;
         move.because("this process was paused for " + pause / 1_000_000 + " ms");
+        s.servedUnheard |= s.serving(); // Even the peer of a lone node may have started meanwhile.
         if (s.grant && s.settings.obeys(SafetyRule.PAUSED_SECONDARY_VOID)) {
             s.grant = false;
             s.accepted = false;
