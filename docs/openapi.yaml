@@ -69,6 +69,15 @@ paths:
         description: Report only this module and the problems of its nodes
         schema:
           type: string
+      - name: language
+        in: query
+        description: The language of the problems
+        schema:
+          type: string
+          enum:
+          - en
+          - fr
+          default: en
       responses:
         '200':
           description: The result
@@ -94,6 +103,15 @@ paths:
         description: The module
         schema:
           type: string
+      - name: language
+        in: query
+        description: The language of the problems
+        schema:
+          type: string
+          enum:
+          - en
+          - fr
+          default: en
       responses:
         '200':
           description: The result
@@ -101,6 +119,147 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/HealthReport'
+        default:
+          $ref: '#/components/responses/Problem'
+  /acknowledge:
+    post:
+      operationId: postAcknowledge
+      tags:
+      - monitoring
+      summary: Turn the current warnings with a code into notices for a while
+      x-role: Control
+      x-operation: acknowledge
+      x-command: safekit acknowledge CODE --reason text
+      parameters:
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                code:
+                  type: string
+                  description: The code that safekit status shows, such as HEARTBEAT_DOWN
+                  examples:
+                  - K7QF-2M4T-9XWA-B3CD
+                module:
+                  type: string
+                  description: The module
+                reason:
+                  type: string
+                  description: Why the warning is accepted
+                  examples:
+                  - example
+                duration:
+                  type: string
+                  default: 1d
+                  description: How long it lasts, such as 30m, 2h or 7d; at most a year
+              required:
+              - code
+              - reason
+              additionalProperties: false
+            example:
+              code: K7QF-2M4T-9XWA-B3CD
+              reason: example
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /unacknowledge:
+    post:
+      operationId: postUnacknowledge
+      tags:
+      - monitoring
+      summary: Withdraw the acknowledgements that were given on this node
+      x-role: Control
+      x-operation: unacknowledge
+      x-command: safekit unacknowledge CODE
+      parameters:
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                code:
+                  type: string
+                  description: The code that safekit status shows, such as HEARTBEAT_DOWN
+                  examples:
+                  - K7QF-2M4T-9XWA-B3CD
+                module:
+                  type: string
+                  description: The module
+              required:
+              - code
+              additionalProperties: false
+            example:
+              code: K7QF-2M4T-9XWA-B3CD
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
         default:
           $ref: '#/components/responses/Problem'
   /modules/{module}:
@@ -7568,12 +7727,46 @@ components:
             $ref: '#/components/schemas/Remedy'
         suspension:
           $ref: '#/components/schemas/ClusterStatusSuspended'
+        id:
+          type: string
+        code:
+          type: string
+        severity:
+          type: string
+        node:
+          type: string
+        item:
+          type: string
+        title:
+          type: string
+        parameters:
+          type: object
+          additionalProperties:
+            type: string
+        since:
+          type: string
+        manual:
+          type: string
+        causedBy:
+          type: string
+        expected:
+          type: boolean
       required:
       - level
       - module
       - what
       - cause
       - steps
+      - id
+      - code
+      - severity
+      - node
+      - item
+      - title
+      - parameters
+      - since
+      - manual
+      - expected
     ClusterStatusInstance:
       type: object
       properties:
@@ -8084,6 +8277,10 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/Remedy'
+        code:
+          type: string
+        manual:
+          type: string
       required:
       - level
       - module

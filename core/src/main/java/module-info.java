@@ -41,6 +41,7 @@ module safekit.core {
     exports safekit.core.maxloop;
     exports safekit.core.mirror;
     exports safekit.core.notification;
+    exports safekit.core.problem;
     exports safekit.core.protection;
     exports safekit.core.quarantine;
     exports safekit.core.replication;

@@ -19,7 +19,7 @@ import safekit.api.Operation;
 import safekit.api.Operation.Group;
 import safekit.api.Parameter;
 import safekit.core.base.ModuleState;
-import safekit.core.status.Matter;
+import safekit.core.problem.Severity;
 
 /**
  * Checks docs/manual/commands.md. Its command tables are generated from the catalog: {@code
@@ -110,9 +110,9 @@ class CommandsPageTest {
         assertThat(state).contains("any failure " + ModuleState.NO_STATE);
         assertThat(exitCodes("status"))
                 .contains(
-                        Matter.Level.WELL.exitCode() + " all is well",
-                        Matter.Level.ATTENTION.exitCode() + " something needs attention",
-                        Matter.Level.DOWN.exitCode() + " a module is down");
+                        Severity.NOTICE.exitCode() + " all is well",
+                        Severity.WARNING.exitCode() + " something needs attention",
+                        Severity.CRITICAL.exitCode() + " a module is down");
     }
 
     @Test

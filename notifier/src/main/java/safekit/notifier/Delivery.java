@@ -33,6 +33,11 @@ final class Delivery {
     /** safeadmin confirms the problems twice a minute. After this time it counts as dead. */
     private static final Duration MAX_STATUS_AGE = Duration.ofSeconds(90);
 
+    /** An event is marked as delayed if it is overdue by so much, or older than this process. */
+    private static final Duration LATE = Duration.ofMinutes(2);
+
+    private static final long STARTED_MILLIS = System.currentTimeMillis();
+
     private final SpoolFiles files;
     private final Spool.Subscription subscription;
     private final Opener opener;
@@ -170,7 +175,18 @@ final class Delivery {
         if (batch.dueMillis() > time) {
             return batch.dueMillis() - time;
         }
-        deliver(now.target(), channel, new Digest(batch.events(), files.problems().problems()));
+        Spool.Problems status = files.problems();
+        long onTime =
+                time - TimeUnit.SECONDS.toMillis(now.target().delaySeconds()) - LATE.toMillis();
+        deliver(
+                now.target(),
+                channel,
+                new Digest(
+                        batch.events(),
+                        status.problems(),
+                        Integer.MAX_VALUE,
+                        status.console(),
+                        Math.max(STARTED_MILLIS, onTime)));
         pending.removeIf(each -> each.sequence() <= batch.last().sequence());
         sentMillis.add(time);
         if (sentMillis.size() > Batch.FLOOD_MESSAGES) {

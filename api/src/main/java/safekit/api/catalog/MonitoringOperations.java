@@ -108,6 +108,30 @@ public final class MonitoringOperations {
                     .withDefault(List.of())
                     .described("the names and gids to look up");
 
+    public static final Parameter<String> PROBLEM_LANGUAGE =
+            Parameter.choice("language", "en", "fr")
+                    .asOption("--language", "en|fr")
+                    .withDefault("en")
+                    .described("the language of the problems");
+
+    public static final Parameter<String> PROBLEM_CODE =
+            Parameter.text("code")
+                    .asWord("CODE")
+                    .required()
+                    .described("the code that safekit status shows, such as HEARTBEAT_DOWN");
+
+    public static final Parameter<String> EXPIRY =
+            Parameter.text("duration")
+                    .asOption("--for", "1d")
+                    .withDefault("1d")
+                    .described("how long it lasts, such as 30m, 2h or 7d; at most a year");
+
+    public static final Parameter<String> REASON =
+            Parameter.text("reason")
+                    .asOption("--reason", "text")
+                    .required()
+                    .described("why the warning is accepted");
+
     public static final Operation<ClusterStatus> STATUS =
             SUBJECT.query("status", Role.MONITOR, ClusterStatus.class)
                     .summary(
@@ -116,7 +140,8 @@ public final class MonitoringOperations {
                             "The report covers the whole cluster, and each problem comes with the commands to run next. The exit code is 0 if all is well, 1 if something needs attention, 3 if safeadmin is not running, and 4 if a module is down or has a split brain.")
                     .with(
                             OPTIONAL_MODULE.described(
-                                    "report only this module and the problems of its nodes"))
+                                    "report only this module and the problems of its nodes"),
+                            PROBLEM_LANGUAGE)
                     .is(Trait.EVERYDAY, Trait.IGNORES_SAFEMODULE)
                     .example("safekit status", "check the whole cluster")
                     .example(
@@ -129,11 +154,30 @@ public final class MonitoringOperations {
                     .summary("check whether the standby could take over")
                     .description(
                             "Compares the nodes of each module. The exit code is 1 if there is an error; warnings do not count.")
-                    .with(OPTIONAL_MODULE)
+                    .with(OPTIONAL_MODULE, PROBLEM_LANGUAGE)
                     .is(Trait.EVERYDAY)
                     .example(
                             "safekit healthcheck -m db",
                             "check the nodes of db before a switchover")
+                    .add();
+
+    public static final Operation<Done> ACKNOWLEDGE =
+            SUBJECT.action("acknowledge", Role.CONTROL)
+                    .summary("turn the current warnings with a code into notices for a while")
+                    .with(PROBLEM_CODE, OPTIONAL_MODULE, REASON, EXPIRY)
+                    .withAuthor()
+                    .is(Trait.IGNORES_SAFEMODULE)
+                    .example(
+                            "safekit acknowledge HEARTBEAT_DOWN --reason recabling --for 3d",
+                            "accept a failed network for three days")
+                    .add();
+
+    public static final Operation<Done> UNACKNOWLEDGE =
+            SUBJECT.action("unacknowledge", Role.CONTROL)
+                    .summary("withdraw the acknowledgements that were given on this node")
+                    .with(PROBLEM_CODE, OPTIONAL_MODULE)
+                    .is(Trait.IGNORES_SAFEMODULE)
+                    .example("safekit unacknowledge HEARTBEAT_DOWN", "report the warning again")
                     .add();
 
     public static final Operation<StateReport> STATE =

@@ -95,10 +95,11 @@ public final class SuggestedCommands {
                 };
     }
 
-    /** Module names and choices, such as PRIM, can be in upper case too. */
+    /** Module names, problem codes and choices, such as PRIM, can be in upper case too. */
     private static boolean isPlaceholder(Parameter<?> parameter, String value) {
         return value.matches(PLACEHOLDER)
                 && parameter.choices().isEmpty()
+                && !parameter.equals(MonitoringOperations.PROBLEM_CODE)
                 && !parameter.key().equals(Common.MODULE.key());
     }
 }

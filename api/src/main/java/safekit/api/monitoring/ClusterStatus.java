@@ -4,6 +4,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Printer;
 import safekit.api.Printer.Highlight;
@@ -11,15 +13,19 @@ import safekit.api.Result;
 import safekit.core.base.DisplayState;
 import safekit.core.config.module.replication.Rfs;
 import safekit.core.config.module.service.Mode;
+import safekit.core.problem.Language;
+import safekit.core.problem.Problem;
+import safekit.core.problem.Severity;
+import safekit.core.problem.Suspension;
+import safekit.core.problem.Text;
 import safekit.core.status.CommitState;
 import safekit.core.status.Condition;
-import safekit.core.status.Matter;
 import safekit.core.status.Member;
+import safekit.core.status.ProblemPayload;
 import safekit.core.status.ProtectionState;
 import safekit.core.status.ProtectionSummary;
-import safekit.core.status.ReportedProblem;
-import safekit.core.status.StatusReport;
-import safekit.core.status.Suspension;
+import safekit.core.status.StatusText;
+import safekit.core.status.Verdict;
 
 /**
  * The result of {@code status}. docs/manual/status.md describes its members.
@@ -44,7 +50,7 @@ public record ClusterStatus(
      */
     public record Node(String node, boolean heard, String silence) {}
 
-    /** A module, as in {@link StatusReport.Line}, with its state on each node. */
+    /** A module, as in {@link Verdict.Line}, with its state on each node. */
     public record Module(
             String module,
             String mode,
@@ -119,14 +125,46 @@ public record ClusterStatus(
             String end,
             String why) {}
 
-    /** A problem or a notice, as in {@link Matter}. */
+    /**
+     * A problem or a notice, as in {@link Problem}.
+     *
+     * @param since in ISO 8601
+     * @param causedBy the id of its root cause, if it is a consequence
+     * @param expected whether an administrator has asked for it, or it is a routine transition
+     */
     public record Finding(
             String level,
             String module,
             String what,
             String cause,
             List<Remedy> steps,
-            @Nullable Suspended suspension) {}
+            @Nullable Suspended suspension,
+            String id,
+            String code,
+            String severity,
+            String node,
+            String item,
+            String title,
+            Map<String, String> parameters,
+            String since,
+            String manual,
+            @Nullable String causedBy,
+            boolean expected) {
+        ProblemPayload toPayload() {
+            return new ProblemPayload(
+                    severity,
+                    module,
+                    what,
+                    cause,
+                    steps.stream().map(Remedy::step).toList(),
+                    id,
+                    code,
+                    node,
+                    item,
+                    manual,
+                    causedBy);
+        }
+    }
 
     /**
      * What an administrator has turned off, as in {@link Suspension}. Times are in ISO 8601.
@@ -141,21 +179,22 @@ public record ClusterStatus(
             @Nullable String until,
             String reason) {}
 
-    public static ClusterStatus of(StatusReport report, Remedy.Parser commands) {
+    public static ClusterStatus of(
+            Verdict report, Remedy.Parser commands, Language language, long nowSeconds) {
         return new ClusterStatus(
-                word(report.level()),
+                report.severity().level(),
                 report.exitCode(),
                 report.self(),
                 report.members().stream()
                         .map(each -> new Node(each.node(), !each.isSilent(), each.silence()))
                         .toList(),
                 report.modules().stream().map(line -> module(line, report.members())).toList(),
-                report.matters().stream()
-                        .map(each -> finding(each, report.members(), commands))
+                report.problems().stream()
+                        .map(each -> finding(each, report, commands, language, nowSeconds))
                         .toList());
     }
 
-    private static Module module(StatusReport.Line line, List<Member> members) {
+    private static Module module(Verdict.Line line, List<Member> members) {
         var instances = new ArrayList<Instance>();
         for (Member member : members) {
             for (Member.ConfiguredModule each : member.modules()) {
@@ -192,50 +231,63 @@ public record ClusterStatus(
                 condition.why());
     }
 
-    private static Finding finding(Matter matter, List<Member> members, Remedy.Parser commands) {
+    private static Finding finding(
+            Problem problem,
+            Verdict verdict,
+            Remedy.Parser commands,
+            Language language,
+            long nowSeconds) {
+        var parameters = new TreeMap<String, String>();
+        problem.parameters()
+                .forEach(
+                        (name, value) -> {
+                            if (value instanceof Text.Literal || value instanceof Text.Amount) {
+                                parameters.put(name, language.render(value));
+                            }
+                        });
         return new Finding(
-                word(matter.level()),
-                matter.module(),
-                matter.what(),
-                matter.cause(),
-                Remedy.of(matter.steps(), commands),
-                suspension(matter, members));
+                problem.severity().level(),
+                problem.module(),
+                problem.what(language),
+                problem.cause(language),
+                Remedy.of(problem.remedies(), commands, language),
+                suspension(problem),
+                problem.id(),
+                problem.code().name(),
+                problem.severity().word(),
+                problem.node(),
+                problem.subject().item(),
+                problem.title(language),
+                parameters,
+                Instant.ofEpochSecond(problem.since()).toString(),
+                problem.code().manual(),
+                verdict.causeOf(problem).map(Problem::id).orElse(null),
+                verdict.isExpected(problem, nowSeconds));
     }
 
-    private static @Nullable Suspended suspension(Matter matter, List<Member> members) {
-        for (Member member : members) {
-            for (ReportedProblem problem : member.problems()) {
-                Suspension off = problem.suspension();
-                if (off != null && isSame(matter, problem.reportedBy(member.node()))) {
-                    return new Suspended(
-                            off.kind(),
-                            off.kind().equals(Suspension.MAINTENANCE) ? "" : member.node(),
-                            off.author(),
-                            Instant.ofEpochSecond(off.since()).toString(),
-                            off.until() == 0 ? null : Instant.ofEpochSecond(off.until()).toString(),
-                            off.reason());
-                }
-            }
+    private static @Nullable Suspended suspension(Problem problem) {
+        Suspension off = problem.suspension();
+        if (off == null) {
+            return null;
         }
-        return null;
-    }
-
-    /** The steps can differ, because the report merges the same problem of several nodes. */
-    private static boolean isSame(Matter shown, Matter reported) {
-        return shown.module().equals(reported.module())
-                && shown.what().equals(reported.what())
-                && shown.cause().equals(reported.cause());
+        return new Suspended(
+                off.kind(),
+                off.kind().equals(Suspension.MAINTENANCE) ? "" : problem.node(),
+                off.author(),
+                Instant.ofEpochSecond(off.since()).toString(),
+                off.until() == 0 ? null : Instant.ofEpochSecond(off.until()).toString(),
+                off.reason());
     }
 
     @Override
     public void print(Printer out) {
-        var lines = new ArrayList<StatusReport.Line>();
+        var lines = new ArrayList<Verdict.Line>();
         for (Module each : modules) {
             Mode mode = constant(Mode.class, each.mode());
             Commit commit = each.commit();
             Protection protection = each.protection();
             lines.add(
-                    new StatusReport.Line(
+                    new Verdict.Line(
                             each.module(),
                             mode,
                             each.serving(),
@@ -245,19 +297,8 @@ public record ClusterStatus(
                             commit == null ? null : commit.toState(),
                             protection == null ? null : protection.toSummary()));
         }
-        var problems = new ArrayList<Matter>();
-        for (Finding each : matters) {
-            Matter.Level severity = constant(Matter.Level.class, each.level());
-            problems.add(
-                    new Matter(
-                            severity,
-                            each.module(),
-                            each.what(),
-                            each.cause(),
-                            each.steps().stream().map(Remedy::step).toList()));
-        }
-        new StatusReport(node, List.of(), lines, problems)
-                .text((severity, text) -> out.paint(highlight(severity), text))
+        new StatusText(node, lines, matters.stream().map(Finding::toPayload).toList())
+                .lines((severity, text) -> out.paint(highlight(severity), text))
                 .forEach(out::line);
     }
 
@@ -266,11 +307,11 @@ public record ClusterStatus(
         return exit;
     }
 
-    private static Highlight highlight(Matter.Level level) {
+    private static Highlight highlight(Severity level) {
         return switch (level) {
-            case WELL -> Highlight.GOOD;
-            case ATTENTION -> Highlight.WARNING;
-            case DOWN -> Highlight.BAD;
+            case NOTICE -> Highlight.GOOD;
+            case WARNING -> Highlight.WARNING;
+            case CRITICAL -> Highlight.BAD;
         };
     }
 

@@ -3,12 +3,16 @@ package safekit.api.monitoring;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import safekit.api.Printer;
 import safekit.api.Printer.Highlight;
 import safekit.api.Result;
 import safekit.core.health.CheckResult;
 import safekit.core.health.ModuleHealth;
 import safekit.core.health.NodeFacts;
+import safekit.core.problem.Language;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
 
 /**
  * The result of {@code healthcheck}. docs/manual/healthcheck.md describes its members.
@@ -31,12 +35,15 @@ public record HealthReport(
             String node,
             String what,
             String remedy,
-            List<Remedy> steps) {}
+            List<Remedy> steps,
+            @Nullable String code,
+            @Nullable String manual) {}
 
     /** A module that was checked, and the nodes that were compared. */
     public record Module(String module, List<String> nodes) {}
 
-    public static HealthReport of(String self, List<ModuleHealth> checked, Remedy.Parser commands) {
+    public static HealthReport of(
+            String self, List<ModuleHealth> checked, Remedy.Parser commands, Language language) {
         var results = new ArrayList<Finding>();
         var modules = new ArrayList<Module>();
         CheckResult.Level worst = CheckResult.Level.OK;
@@ -47,15 +54,18 @@ public record HealthReport(
                             module.nodes().stream().map(NodeFacts::node).toList()));
             for (CheckResult each : module.results()) {
                 worst = each.level().compareTo(worst) > 0 ? each.level() : worst;
+                Problem problem = each.problem();
                 results.add(
                         new Finding(
                                 word(each.level()),
                                 module.module(),
                                 word(each.check()),
                                 each.node(),
-                                each.what(),
-                                each.remedy(),
-                                Remedy.of(each.steps(), commands)));
+                                each.what(language),
+                                problem == null ? "" : problem.cause(language),
+                                Remedy.of(each.remedies(), commands, language),
+                                problem == null ? null : problem.code().name(),
+                                problem == null ? null : problem.code().manual()));
             }
         }
         return new HealthReport(
@@ -108,6 +118,9 @@ public record HealthReport(
                             + (here ? "here" : "on " + step.node())
                             + ":  "
                             + printable(step.command()));
+        }
+        if (finding.code() != null) {
+            out.line("  [%s; manual: %s]".formatted(finding.code(), ProblemCode.MANUAL_PAGE));
         }
     }
 

@@ -3,10 +3,12 @@ package safekit.api.monitoring;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import safekit.core.status.Matter;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Language;
+import safekit.core.status.ProblemPayload;
 
 /**
- * A step that fixes a problem, as in {@link Matter.Step}.
+ * A step that fixes a problem, as in {@link Fix}.
  *
  * @param action the command in typed form; absent unless it is one complete operation that a
  *     network client can run
@@ -26,19 +28,19 @@ public record Remedy(String when, String node, String command, @Nullable Action 
         @Nullable Action parse(String command);
     }
 
-    static List<Remedy> of(List<Matter.Step> steps, Parser commands) {
+    static List<Remedy> of(List<Fix> steps, Parser commands, Language language) {
         return steps.stream()
                 .map(
                         each ->
                                 new Remedy(
-                                        each.when(),
+                                        language.render(each.when()),
                                         each.node(),
                                         each.command(),
                                         commands.parse(each.command())))
                 .toList();
     }
 
-    Matter.Step step() {
-        return new Matter.Step(when, node, command);
+    ProblemPayload.Step step() {
+        return new ProblemPayload.Step(when, node, command);
     }
 }

@@ -154,10 +154,4 @@ public final class Mismatch {
                         .formatted(node, clusterZip)
                 : node + ": " + refusal.sentence();
     }
-
-    /** For the comparison of a module's nodes; {@code keys} lists which node has which key. */
-    public static String ofModuleKeys(String module, String keys) {
-        return "The module %s has different keys, so each node refuses what the others say: %s"
-                .formatted(module, keys);
-    }
 }

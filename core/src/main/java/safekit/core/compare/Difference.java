@@ -1,6 +1,11 @@
 package safekit.core.compare;
 
 import java.util.List;
+import java.util.Locale;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Text;
 
 /**
  * Something of a module that is not the same on all its nodes, in words.
@@ -11,12 +16,7 @@ import java.util.List;
  * @param command the command that completes the repair on each of the nodes
  */
 public record Difference(
-        String module,
-        Kind kind,
-        List<String> nodes,
-        String sentence,
-        String advice,
-        String command) {
+        String module, Kind kind, List<String> nodes, Text sentence, Text advice, String command) {
     public Difference {
         nodes = List.copyOf(nodes);
     }
@@ -52,6 +52,16 @@ public record Difference(
 
     /** The sentence, the advice and the command in one line. */
     public String text() {
-        return sentence + ". " + advice + ": " + command;
+        return sentence.english() + ". " + advice.english() + ": " + command;
+    }
+
+    public Problem toProblem() {
+        return ProblemCode.CONFIGURATION_DIFFERS
+                .problem()
+                .in(module)
+                .about(kind.name().toLowerCase(Locale.ROOT))
+                .with("difference", sentence)
+                .with("advice", advice)
+                .fixedBy(nodes.stream().map(node -> Fix.on(node, command)).toList());
     }
 }

@@ -1,5 +1,7 @@
 package safekit.core.compare;
 
+import static safekit.core.problem.Text.phrase;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -11,9 +13,9 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import safekit.core.bytes.Mismatch;
 import safekit.core.config.module.replication.Rfs;
 import safekit.core.farm.MemberTable;
+import safekit.core.problem.Text;
 
 /**
  * Compares what the nodes tell of their modules and advises which nodes to change. The value that
@@ -94,8 +96,11 @@ public final class Differences {
                     name,
                     Difference.Kind.MODE,
                     modes,
-                    "The module %s is not of one kind: %s".formatted(name, values(modes)),
-                    "Uninstall it on %2$s, install there what %1$s has, then run there");
+                    phrase("differs.mode", name, values(modes)),
+                    phrase(
+                            "align.reinstall",
+                            Text.join(", ", wrongNodes(modes)),
+                            rightNode(modes)));
             return;
         }
         List<Group> ids = groups(all, said -> "" + said.module().id());
@@ -104,8 +109,7 @@ public final class Differences {
                     name,
                     Difference.Kind.ID,
                     ids,
-                    "The module %s has different ids, so its nodes do not hear each other: %s"
-                            .formatted(name, values(ids)),
+                    phrase("differs.id", name, values(ids)),
                     idAdvice(name, ids));
         }
         int before = found.size();
@@ -121,7 +125,7 @@ public final class Differences {
                     Difference.Kind.FILES,
                     all,
                     signatures,
-                    "The scripts or settings of the module %s differ: %s".formatted(name, sides));
+                    phrase("differs.files", name, sides));
         }
     }
 
@@ -140,14 +144,12 @@ public final class Differences {
                 continue;
             }
             if (setting.equals(SharedSettings.KEY)) {
-                String sentence = Mismatch.ofModuleKeys(name, values(groups));
+                Text sentence = phrase("differs.key", name, values(groups));
                 add(name, Difference.Kind.KEY, groups, sentence, keyAdvice(name, groups));
             } else if (isCommit && groups(telling, each -> each.module().signature()).size() == 1) {
                 addIgnoredCommit(name, all, groups);
             } else {
-                String sentence =
-                        "The module %s has different %s: %s"
-                                .formatted(name, setting, values(groups));
+                Text sentence = phrase("differs.setting", name, setting, values(groups));
                 addExport(name, Difference.Kind.SETTING, all, groups, sentence);
             }
         }
@@ -158,13 +160,8 @@ public final class Differences {
         boolean firstSyncs = groups.getFirst().value().equals(Rfs.Commit.SYNC.word());
         String source = groups.get(firstSyncs ? 0 : 1).names().getFirst();
         String older = String.join(", ", groups.get(firstSyncs ? 1 : 0).names());
-        String sentence =
-                "The module %s has commit=\"sync\", but %s ignores it and uses commit=\"write\""
-                        .formatted(name, older);
-        String advice =
-                ("An older SafeKit version applied the configuration there. Upgrade %s if you have"
-                                + " not done so yet, then run on %s")
-                        .formatted(older, source);
+        Text sentence = phrase("differs.commit", name, older);
+        Text advice = phrase("align.upgrade", older, source);
         found.add(
                 new Difference(
                         name,
@@ -179,24 +176,44 @@ public final class Differences {
      * Advises how to give a module the same id on all nodes. {@code safekit config} takes over the
      * id that the other nodes have, so a node that serves need not be stopped for it.
      */
-    private static String idAdvice(String name, List<Group> groups) {
+    private static Text idAdvice(String name, List<Group> groups) {
         boolean even = groups.get(0).nodes().size() == groups.get(1).nodes().size();
-        return (even ? "Run on the node that does not serve" : "Run on %2$s")
-                + ": safekit stop -m "
-                + name
-                + ", then";
+        return phrase(
+                "align.run",
+                even ? phrase("align.standby") : Text.join(", ", wrongNodes(groups)),
+                "safekit stop -m " + name);
     }
 
-    private static String keyAdvice(String name, List<Group> groups) {
+    private Text keyAdvice(String name, List<Group> groups) {
+        Text wrong = Text.join(", ", wrongNodes(groups));
         return groups.getFirst().value().equals(SharedSettings.NO_KEY)
-                ? "Run on %2$s: safekit module delkey -m " + name + ", then"
-                : "Copy %3$s/%4$s/conf/modulekey.dat from %1$s to %2$s, then run there";
+                ? phrase("align.run", wrong, "safekit module delkey -m " + name)
+                : phrase(
+                        "align.copy",
+                        modules + "/" + name + "/conf/modulekey.dat",
+                        rightNode(groups),
+                        wrong);
     }
 
-    private static String values(List<Group> groups) {
-        return groups.stream()
-                .map(group -> String.join(", ", group.names()) + " has " + group.value())
-                .collect(Collectors.joining("; "));
+    private static String rightNode(List<Group> groups) {
+        return groups.getFirst().names().getFirst();
+    }
+
+    private static List<String> wrongNodes(List<Group> groups) {
+        return groups.stream().skip(1).flatMap(group -> group.names().stream()).toList();
+    }
+
+    private static Text values(List<Group> groups) {
+        return Text.join(
+                "; ",
+                groups.stream()
+                        .map(
+                                group ->
+                                        phrase(
+                                                "differs.value",
+                                                Text.join(", ", group.names()),
+                                                group.value()))
+                        .toList());
     }
 
     /** The nodes grouped by their value; the group with the right value comes first. */
@@ -212,25 +229,16 @@ public final class Differences {
                 .toList();
     }
 
-    /**
-     * Adds a difference that names the nodes outside the first group as those that must change. The
-     * repair ends with configuring the module there.
-     *
-     * @param advice a pattern with places for the first node that is right, the nodes that must
-     *     change, the directory of the modules and the module
-     */
+    /** Adds a difference whose repair ends with configuring the nodes outside the first group. */
     private void add(
-            String name, Difference.Kind kind, List<Group> groups, String sentence, String advice) {
-        List<String> others =
-                groups.stream().skip(1).flatMap(group -> group.names().stream()).toList();
-        String right = groups.getFirst().names().getFirst();
+            String name, Difference.Kind kind, List<Group> groups, Text sentence, Text advice) {
         found.add(
                 new Difference(
                         name,
                         kind,
-                        others,
+                        wrongNodes(groups),
                         sentence,
-                        advice.formatted(right, String.join(", ", others), modules, name),
+                        advice,
                         "safekit config -m " + name));
     }
 
@@ -238,14 +246,9 @@ public final class Differences {
      * Adds a difference that is repaired by exporting the module from a node of the first group.
      */
     private void addExport(
-            String name,
-            Difference.Kind kind,
-            List<Said> all,
-            List<Group> groups,
-            String sentence) {
-        String source = groups.getFirst().names().getFirst();
-        String advice =
-                "To give all nodes the configuration of %1$s, run on %1$s".formatted(source);
+            String name, Difference.Kind kind, List<Said> all, List<Group> groups, Text sentence) {
+        String source = rightNode(groups);
+        Text advice = phrase("align.export", source);
         String command = exportCommand(name, all);
         found.add(new Difference(name, kind, List.of(source), sentence, advice, command));
     }

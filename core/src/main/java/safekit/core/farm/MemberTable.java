@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import safekit.core.config.module.service.Mode;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Problem;
 
 /**
  * What one node tells the others about itself and its modules.
@@ -29,7 +29,7 @@ public record MemberTable(
         Map<String, Integer> installed,
         Map<String, String> conditions,
         Map<String, Long> editions,
-        List<ReportedProblem> problems,
+        List<Problem> problems,
         Map<String, String> maintenance) {
     public MemberTable {
         modules = List.copyOf(modules);
@@ -104,7 +104,7 @@ public record MemberTable(
     }
 
     /** The same table with the node's open problems. */
-    public MemberTable problems(List<ReportedProblem> open) {
+    public MemberTable problems(List<Problem> open) {
         return new MemberTable(
                 confinfo,
                 modules,

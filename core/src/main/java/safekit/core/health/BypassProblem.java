@@ -1,12 +1,15 @@
 package safekit.core.health;
 
-import static safekit.core.status.ReportedProblem.NODE;
+import static safekit.core.problem.Text.phrase;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import safekit.core.status.Matter;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Impact;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Text;
 
 /**
  * Describes a way to write to a replicated directory that bypasses replication.
@@ -14,76 +17,69 @@ import safekit.core.status.ReportedProblem;
  * @param secondary the node that has to resync afterwards; empty when no node is SECOND
  */
 public record BypassProblem(String module, String directory, String secondary) {
-    private static final String CONSEQUENCE =
-            " What is written there exists on this node only, and is lost at a failover.";
 
     /**
      * A second mount in the host's own namespace. If it is above the path, it may be the file
      * system from which the directory itself is bound, even the root file system.
      */
-    public ReportedProblem secondMount(String path, String mountPoint) {
-        String when = mountPoint.equals(path) ? "" : "If nothing else uses " + mountPoint;
-        Matter.Step remedy =
-                mountPoint.equals("/")
-                        ? new Matter.Step(
-                                "Move the data so that it has only one path. To see the mounts",
-                                "",
-                                "findmnt " + CheckResult.quote(directory))
-                        : new Matter.Step(when, "", "umount " + CheckResult.quote(mountPoint));
+    public Problem secondMount(String path, String mountPoint) {
+        Problem bypass = ProblemCode.BYPASS_BY_MOUNT.here().about(path);
+        if (mountPoint.equals("/")) {
+            return problem(
+                    bypass,
+                    Fix.run("findmnt " + CheckResult.quote(directory)).when("when.moveData"));
+        }
+        Fix unmount = Fix.run("umount " + CheckResult.quote(mountPoint));
         return problem(
-                "%s is also mounted at %s on %s, which bypasses replication"
-                        .formatted(directory, path, NODE),
-                "That mount does not lead through SafeKit's mount.",
-                remedy);
+                bypass,
+                mountPoint.equals(path) ? unmount : unmount.when("when.unused", mountPoint));
     }
 
     /**
      * @param pids all processes of the namespace; {@code name} is that of the first one
      */
-    public ReportedProblem otherNamespace(String path, String name, List<Long> pids) {
+    public Problem otherNamespace(String path, String name, List<Long> pids) {
         return problem(
-                process(pids.getFirst(), name),
-                ("It reaches the directory as %s in another mount namespace, such as a container"
-                                + " that was started before the module.")
-                        .formatted(path),
-                end("Stop its container or service, or else", "kill", pids));
+                process(pids.getFirst(), name, phrase("bypass.namespace", path)),
+                end("kill", pids).when("when.container"));
     }
 
-    public ReportedProblem openFile(String path, String name, long pid) {
+    public Problem openFile(String path, String name, long pid) {
         return problem(
-                process(pid, name),
-                "It opened %s for writing before the module was started.".formatted(path),
-                end("Stop its service, or else", "kill", List.of(pid)));
+                process(pid, name, phrase("bypass.file", path)),
+                end("kill", List.of(pid)).when("when.service"));
     }
 
-    public ReportedProblem workingDirectory(String path, String name, long pid) {
+    public Problem workingDirectory(String path, String name, long pid) {
         return problem(
-                process(pid, name),
-                "It entered %s before the module was started.".formatted(path),
-                end("If it is a shell, run cd / in it; or else", "kill -HUP", List.of(pid)));
+                process(pid, name, phrase("bypass.directory", path)),
+                end("kill -HUP", List.of(pid)).when("when.shell"));
     }
 
-    private String process(long pid, String name) {
-        return "Process %s (%s) on %s can write to %s without replication"
-                .formatted(pid, name, NODE, directory);
+    private static Problem process(long pid, String name, Text reason) {
+        return ProblemCode.BYPASS_BY_PROCESS
+                .here()
+                .about(pid)
+                .with("name", name)
+                .with("reason", reason);
     }
 
-    private static Matter.Step end(String when, String kill, List<Long> pids) {
+    private static Fix end(String kill, List<Long> pids) {
         String all = pids.stream().limit(20).map(String::valueOf).collect(Collectors.joining(" "));
-        return new Matter.Step(when, "", kill + " " + all);
+        return Fix.run(kill + " " + all);
     }
 
-    private ReportedProblem problem(String what, String cause, Matter.Step remedy) {
+    private Problem problem(Problem bypass, Fix remedy) {
         var steps = new ArrayList<>(List.of(remedy));
         if (!secondary.isEmpty()) {
             String resync =
                     "safekit stop -m %1$s && safekit waitstop -m %1$s && safekit second fullsync -m %1$s"
                             .formatted(module);
-            steps.add(
-                    new Matter.Step("Then, if anything may have been written", secondary, resync));
+            steps.add(Fix.on(secondary, resync).when("when.written"));
         }
-        return new ReportedProblem(
-                new Matter(Matter.Level.ATTENTION, module, what, cause + CONSEQUENCE, steps),
-                ReportedProblem.Impact.NOT_REPLICATED);
+        return bypass.in(module)
+                .with("directory", directory)
+                .with(Impact.NOT_REPLICATED)
+                .fixedBy(steps);
     }
 }

@@ -1,26 +1,21 @@
 package safekit.core.health;
 
+import static safekit.core.problem.Text.phrase;
+
 import java.util.List;
-import safekit.core.status.Matter;
+import org.jspecify.annotations.Nullable;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Language;
+import safekit.core.problem.Problem;
+import safekit.core.problem.Text;
 
 /**
  * One line of the health check.
  *
- * @param node the node that needs the remedy; empty when the result concerns the module as a whole
- * @param what a sentence without a full stop
- * @param remedy the consequence and what to do, in sentences; empty for {@link Level#OK}
- * @param steps the commands of the remedy, in order
+ * @param passed what was found to be in order; empty if there is a problem
+ * @param problem null for {@link Level#OK}
  */
-public record CheckResult(
-        Level level,
-        Check check,
-        String node,
-        String what,
-        String remedy,
-        List<Matter.Step> steps) {
-    public CheckResult {
-        steps = List.copyOf(steps);
-    }
+public record CheckResult(Level level, Check check, Text passed, @Nullable Problem problem) {
 
     /** Later constants are worse. ERROR is only for what would make a failover fail. */
     public enum Level {
@@ -47,26 +42,35 @@ public record CheckResult(
         HEARTBEATS,
         WITNESS;
 
-        CheckResult ok(String what) {
-            return new CheckResult(Level.OK, this, "", what, "", List.of());
+        CheckResult ok(Text passed) {
+            return new CheckResult(Level.OK, this, passed, null);
         }
 
-        CheckResult warn(String node, String what, String remedy, Matter.Step... steps) {
-            return new CheckResult(Level.WARN, this, node, what, remedy, List.of(steps));
+        CheckResult warn(Problem problem) {
+            return new CheckResult(Level.WARN, this, Text.EMPTY, problem);
         }
 
-        CheckResult error(String node, String what, String remedy, Matter.Step... steps) {
-            return new CheckResult(Level.ERROR, this, node, what, remedy, List.of(steps));
+        CheckResult error(Problem problem) {
+            return new CheckResult(Level.ERROR, this, Text.EMPTY, problem);
         }
     }
 
-    /** The result as a problem of {@code safekit status}. */
-    public Matter toMatter(String module) {
-        return new Matter(Matter.Level.ATTENTION, module, what, remedy, steps);
+    /** The node that needs the remedy; empty when the result concerns the module as a whole. */
+    public String node() {
+        return problem == null ? "" : problem.node();
     }
 
-    static Matter.Step step(String node, String command) {
-        return new Matter.Step("", node, command);
+    /** A sentence without a full stop. */
+    public String what(Language language) {
+        String what = problem == null ? language.render(passed) : problem.what(language);
+        // Status shows these after the module's name. Others can begin with the name of a node.
+        return check == Check.WITNESS
+                ? Character.toUpperCase(what.charAt(0)) + what.substring(1)
+                : what;
+    }
+
+    public List<Fix> remedies() {
+        return problem == null ? List.of() : problem.remedies();
     }
 
     /** The findings, or the given OK result when there are none. */
@@ -82,9 +86,9 @@ public record CheckResult(
     }
 
     /** The first few items, and the number of the remaining ones. */
-    static String abridge(List<String> items, String separator) {
+    static Text abridge(List<Text> items, String separator) {
         int shown = Math.min(5, items.size());
-        String rest = shown == items.size() ? "" : " and %s more".formatted(items.size() - shown);
-        return String.join(separator, items.subList(0, shown)) + rest;
+        Text first = Text.join(separator, items.subList(0, shown));
+        return shown == items.size() ? first : phrase("more", first, items.size() - shown);
     }
 }

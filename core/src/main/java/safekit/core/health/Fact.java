@@ -1,7 +1,7 @@
 package safekit.core.health;
 
+import safekit.core.problem.Problem;
 import safekit.core.status.Condition;
-import safekit.core.status.ReportedProblem;
 
 /** One observation that a node has made about itself, for one module. */
 public sealed interface Fact {
@@ -9,7 +9,7 @@ public sealed interface Fact {
     record State(Condition condition) implements Fact {}
 
     /** A problem that the node reports to status and that affects the application or its data. */
-    record Problem(ReportedProblem problem) implements Fact {}
+    record Reported(Problem problem) implements Fact {}
 
     /** Why the module could not be started on this node. */
     record StartObstacle(String reason) implements Fact {}

@@ -7,8 +7,9 @@ import java.util.NoSuchElementException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCodec;
 import safekit.core.status.Condition;
-import safekit.core.status.ReportedProblem;
 
 /**
  * Converts facts to and from the lines that nodes exchange: a keyword and fields, separated by tabs
@@ -21,7 +22,7 @@ public final class FactCodec {
     public static String print(Fact fact) {
         return switch (fact) {
             case Fact.State(var condition) -> line("state", condition.print());
-            case Fact.Problem(var problem) -> line("problem", problem.print());
+            case Fact.Reported(var problem) -> line("problem", ProblemCodec.print(problem));
             case Fact.StartObstacle(var reason) -> line("obstacle", reason);
             case Fact.Volume volume -> print(volume);
             case Fact.Unmounted(var directory, var point) -> line("unmounted", directory, point);
@@ -106,8 +107,8 @@ public final class FactCodec {
                 yield condition == null ? null : new Fact.State(condition);
             }
             case "problem" -> {
-                ReportedProblem problem = ReportedProblem.parse(in.text());
-                yield problem == null ? null : new Fact.Problem(problem);
+                Problem problem = ProblemCodec.parse(in.text());
+                yield problem == null ? null : new Fact.Reported(problem);
             }
             case "obstacle" -> new Fact.StartObstacle(in.text());
             case "volume" -> in.volume();

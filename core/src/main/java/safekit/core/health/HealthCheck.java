@@ -1,6 +1,6 @@
 package safekit.core.health;
 
-import static safekit.core.health.CheckResult.step;
+import static safekit.core.problem.Text.phrase;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -8,8 +8,11 @@ import java.util.List;
 import java.util.Locale;
 import safekit.core.base.ModuleState;
 import safekit.core.health.CheckResult.Check;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Text;
 import safekit.core.status.Condition;
-import safekit.core.status.Matter;
 
 /** Compares the facts of a module's nodes. The result is the same on every node that asks. */
 public final class HealthCheck {
@@ -69,56 +72,54 @@ public final class HealthCheck {
         if (module.mirror() && nodes.size() < 2) {
             findings.add(
                     Check.NODES.error(
-                            "",
-                            "The mirror has no second node",
-                            "Configure the module on a second node of the cluster.",
-                            step("", "safekit status")));
+                            ProblemCode.NO_STANDBY.problem().fixedBy(Fix.run("safekit status"))));
         }
-        return CheckResult.orElse(findings, Check.NODES.ok("All nodes answered"));
+        return CheckResult.orElse(findings, Check.NODES.ok(phrase("ok.nodes")));
     }
 
     private static CheckResult gap(String node, Fact.Gap gap) {
         String topic = gap.topic().name().toLowerCase(Locale.ROOT);
         return Check.NODES.warn(
-                node,
-                "The %s of %s could not be checked: %s".formatted(topic, node, gap.reason()),
-                gap.timedOut()
-                        ? "The node is overloaded, or a disk or service hangs there."
-                        : "Fix the cause and repeat the check.",
-                step(node, "safekit status"));
+                ProblemCode.HEALTH_CHECK_INCOMPLETE
+                        .on(node)
+                        .about(topic)
+                        .with("error", gap.reason())
+                        .with(
+                                "advice",
+                                gap.timedOut()
+                                        ? phrase("health.overloaded")
+                                        : phrase("health.repeat"))
+                        .fixedBy(Fix.on(node, "safekit status")));
     }
 
     private static CheckResult noAnswer(CheckedModule module, String node, Fact.NoAnswer failure) {
         return switch (failure.cause()) {
             case OFFLINE ->
                     Check.NODES.error(
-                            node,
-                            node + " is unreachable",
-                            "Check that it is powered on and connected, and that safeadmin runs.",
-                            step(node, "safekit status"));
-            case NOT_CONFIGURED ->
-                    new CheckResult(
-                            module.mirror() ? CheckResult.Level.ERROR : CheckResult.Level.WARN,
-                            Check.NODES,
-                            node,
-                            "The module is not configured on " + node,
-                            "If it is meant to run there, send the configuration.",
-                            List.of(
-                                    step(
-                                            "",
-                                            "safekit -H %s -E %s".formatted(node, module.name()))));
+                            ProblemCode.NODE_UNREACHABLE
+                                    .on(node)
+                                    .fixedBy(Fix.on(node, "safekit status")));
+            case NOT_CONFIGURED -> {
+                Problem problem =
+                        ProblemCode.NODE_LACKS_MODULE
+                                .on(node)
+                                .fixedBy(
+                                        Fix.run(
+                                                "safekit -H %s -E %s"
+                                                        .formatted(node, module.name())));
+                yield module.mirror() ? Check.NODES.error(problem) : Check.NODES.warn(problem);
+            }
             case OLD_VERSION ->
                     Check.NODES.warn(
-                            node,
-                            node + " runs a version of SafeKit without the health check",
-                            "It was not compared. Install this version there, then:",
-                            step("", "safekit upgrade plan"));
+                            ProblemCode.NODE_TOO_OLD
+                                    .on(node)
+                                    .fixedBy(Fix.run("safekit upgrade plan")));
             case FAILED, TIMEOUT, NO_KEY ->
                     Check.NODES.warn(
-                            node,
-                            "%s was not compared: %s".formatted(node, failure.detail()),
-                            "Look for the cause on that node.",
-                            step(node, "safekit status"));
+                            ProblemCode.NODE_NOT_COMPARED
+                                    .on(node)
+                                    .with("error", failure.detail())
+                                    .fixedBy(Fix.on(node, "safekit status")));
         };
     }
 
@@ -126,14 +127,9 @@ public final class HealthCheck {
     private static List<CheckResult> knownProblems(List<NodeFacts> nodes) {
         var findings = new ArrayList<CheckResult>();
         for (NodeFacts node : nodes) {
-            for (Fact.Problem each : node.all(Fact.Problem.class)) {
-                Matter matter = each.problem().reportedBy(node.node());
-                findings.add(
-                        Check.REPLICATION.error(
-                                node.node(),
-                                matter.what(),
-                                matter.cause(),
-                                matter.steps().toArray(Matter.Step[]::new)));
+            for (Fact.Reported each : node.all(Fact.Reported.class)) {
+                Problem problem = each.problem().reportedBy(node.node());
+                findings.add(Check.REPLICATION.error(problem));
             }
         }
         return findings;
@@ -147,49 +143,43 @@ public final class HealthCheck {
         if (nodes.stream().noneMatch(NodeFacts::isActive)) {
             return List.of(
                     Check.REPLICATION.warn(
-                            "",
-                            "No node is primary",
-                            "The module is stopped or changing its state.",
-                            step("", "safekit status")));
+                            ProblemCode.NO_PRIMARY.problem().fixedBy(Fix.run("safekit status"))));
         }
         var findings = new ArrayList<CheckResult>();
         for (NodeFacts node : nodes) {
             boolean splitBrain = nodes.stream().allMatch(NodeFacts::isActive);
             if (splitBrain || !(node.isActive() || node.isReadyIn(ModuleState.SECOND))) {
-                String state =
+                Text state =
                         node.condition()
-                                .map(now -> now.state().state() + " " + now.state().substate())
-                                .orElse("changing or not known");
+                                .map(now -> Text.of(now.state()))
+                                .orElse(phrase("health.unknownState"));
                 findings.add(
                         Check.REPLICATION.error(
-                                node.node(),
-                                "%s is not an up-to-date secondary: its state is %s"
-                                        .formatted(node.node(), state),
-                                "It cannot take over before it is SECOND Ready.",
-                                step("", "safekit status")));
+                                ProblemCode.STANDBY_NOT_READY
+                                        .on(node.node())
+                                        .with("state", state)
+                                        .fixedBy(Fix.run("safekit status"))));
             }
         }
-        return CheckResult.orElse(findings, Check.REPLICATION.ok("The secondary is up to date"));
+        return CheckResult.orElse(findings, Check.REPLICATION.ok(phrase("ok.replication")));
     }
 
     private static List<CheckResult> requirements(List<NodeFacts> nodes) {
         var findings = new ArrayList<CheckResult>();
         for (NodeFacts node : nodes) {
-            if (!node.all(Fact.Problem.class).isEmpty()) {
+            if (!node.all(Fact.Reported.class).isEmpty()) {
                 continue; // If a volume is missing, the advice to create the directory is wrong.
             }
             for (Fact.StartObstacle obstacle : node.all(Fact.StartObstacle.class)) {
                 findings.add(
                         Check.REQUIREMENTS.error(
-                                node.node(),
-                                node.node() + " could not start the application",
-                                "On %s, %s.".formatted(node.node(), obstacle.reason())));
+                                ProblemCode.REQUIREMENT_MISSING
+                                        .on(node.node())
+                                        .with("reason", obstacle.reason())));
             }
         }
         return nodes.stream().allMatch(node -> node.has(Fact.Topic.REQUIREMENTS))
-                ? CheckResult.orElse(
-                        findings,
-                        Check.REQUIREMENTS.ok("Directories and start scripts are in place"))
+                ? CheckResult.orElse(findings, Check.REQUIREMENTS.ok(phrase("ok.requirements")))
                 : findings;
     }
 }

@@ -1,15 +1,20 @@
 package safekit.core.health;
 
+import static safekit.core.problem.Text.phrase;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
-import safekit.core.status.Matter;
-import safekit.core.status.ReportedProblem;
-import safekit.core.status.ReportedProblem.Impact;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Impact;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Text;
 
 /**
  * Decides when the background health check of one module is due, and which problems {@code safekit
@@ -104,28 +109,27 @@ public final class HealthWatch {
         return complete;
     }
 
-    public List<ReportedProblem> problems() {
-        var problems = new ArrayList<ReportedProblem>();
+    public List<Problem> problems() {
+        var problems = new ArrayList<Problem>();
         for (CheckResult error : errors) {
             // Every node reports all errors, but an error disqualifies only the node that has it.
             Impact impact = error.node().equals(ownNode) ? Impact.CANNOT_TAKE_OVER : Impact.NONE;
-            problems.add(new ReportedProblem(error.toMatter(module), impact));
+            problems.add(Objects.requireNonNull(error.problem()).in(module).with(impact));
         }
         if (!failure.isEmpty()) {
-            problems.add(incomplete("The health check fails on " + ReportedProblem.NODE, failure));
+            problems.add(incomplete(ProblemCode.HEALTH_CHECK_FAILS.here().with("error", failure)));
         } else if (inService && !verified && !directories.isEmpty() && errors.isEmpty()) {
-            String cause = "It is not known yet whether the standby could take over. ";
+            Text detail =
+                    failedRequest.isEmpty()
+                            ? Text.EMPTY
+                            : phrase("health.requestFailed", failedRequest);
             problems.add(
-                    incomplete(
-                            "The first health check has not finished",
-                            (cause + failedRequest).strip()));
+                    incomplete(ProblemCode.HEALTH_CHECK_PENDING.problem().with("detail", detail)));
         }
         return problems;
     }
 
-    private ReportedProblem incomplete(String what, String cause) {
-        var step = new Matter.Step("", "", "safekit healthcheck -m " + module);
-        var matter = new Matter(Matter.Level.ATTENTION, module, what, cause, List.of(step));
-        return new ReportedProblem(matter, Impact.NONE);
+    private Problem incomplete(Problem problem) {
+        return problem.in(module).fixedBy(Fix.run("safekit healthcheck -m " + module));
     }
 }

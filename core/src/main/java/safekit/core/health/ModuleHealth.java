@@ -68,7 +68,7 @@ public record ModuleHealth(String module, List<NodeFacts> nodes, List<CheckResul
         return nodes.stream()
                 .flatMap(node -> node.all(Fact.NoAnswer.class).stream())
                 .filter(none -> none.cause() == Fact.Cause.FAILED)
-                .map(none -> "A request failed: " + none.detail())
+                .map(Fact.NoAnswer::detail)
                 .findFirst();
     }
 

@@ -1,12 +1,15 @@
 package safekit.core.health;
 
 import static safekit.core.health.CheckResult.quote;
-import static safekit.core.health.CheckResult.step;
+import static safekit.core.problem.Text.phrase;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import safekit.core.health.CheckResult.Check;
+import safekit.core.problem.Fix;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Text;
 
 /** Checks the networks between the nodes, their clocks, and the protection against split brain. */
 final class NetworkChecks {
@@ -48,62 +51,59 @@ final class NetworkChecks {
             if (each.link().mtu() > mtu) {
                 findings.add(
                         Check.MTU.warn(
-                                each.node(),
-                                "The MTU on the network %s is %s on %s and %s on %s"
-                                        .formatted(
-                                                each.link().lan(),
-                                                each.link().mtu(),
-                                                each.node(),
-                                                mtu,
-                                                lowest.node()),
-                                "Large packets may be lost. Set the same MTU on all nodes, also in"
-                                        + " their permanent network configuration.",
-                                step(
-                                        each.node(),
-                                        "ip link set dev %s mtu %s"
-                                                .formatted(quote(each.link().device()), mtu))));
+                                ProblemCode.MTU_DIFFERS
+                                        .on(each.node())
+                                        .about(each.link().lan())
+                                        .with("mtu", each.link().mtu())
+                                        .with("lowest", mtu)
+                                        .with("reference", lowest.node())
+                                        .fixedBy(
+                                                Fix.on(
+                                                        each.node(),
+                                                        "ip link set dev %s mtu %s"
+                                                                .formatted(
+                                                                        quote(each.link().device()),
+                                                                        mtu)))));
             }
         }
-        return CheckResult.orElse(findings, Check.MTU.ok("The MTU is the same on each network"));
+        return CheckResult.orElse(findings, Check.MTU.ok(phrase("ok.mtu")));
     }
 
     private static List<CheckResult> ports(CheckedModule module, List<NodeFacts> nodes) {
         var findings = new ArrayList<CheckResult>();
         List<String> answered = nodes.stream().map(NodeFacts::node).toList();
-        String remedy = "Check the network and the firewalls. To open SafeKit's ports:";
+
         boolean running = nodes.stream().noneMatch(n -> n.all(Fact.Heartbeat.class).isEmpty());
         for (NodeFacts node : nodes) {
             for (Fact.Port port : node.all(Fact.Port.class)) {
                 if (!port.error().isEmpty() && answered.contains(port.peer())) {
-                    String what =
-                            "%s cannot reach TCP port %s of %s at %s: %s"
-                                    .formatted(
-                                            node.node(),
-                                            port.port(),
-                                            port.peer(),
-                                            port.address(),
-                                            port.error());
+
                     findings.add(
                             Check.PORTS.warn(
-                                    port.peer(), what, remedy, step(port.peer(), OPEN_PORTS)));
+                                    ProblemCode.TCP_PORT_BLOCKED
+                                            .on(port.peer())
+                                            .about(port.port())
+                                            .with("source", node.node())
+                                            .with("address", port.address())
+                                            .with("error", port.error())
+                                            .fixedBy(Fix.on(port.peer(), OPEN_PORTS))));
                 }
             }
             for (Fact.Heartbeat heartbeat : node.all(Fact.Heartbeat.class)) {
                 if (running && !heartbeat.up()) {
-                    String what =
-                            "%s receives no heartbeat on the network %s (UDP port %s)"
-                                    .formatted(node.node(), heartbeat.lan(), heartbeat.port());
+
                     findings.add(
                             Check.PORTS.warn(
-                                    node.node(), what, remedy, step(node.node(), OPEN_PORTS)));
+                                    ProblemCode.UDP_PORT_BLOCKED
+                                            .on(node.node())
+                                            .about(heartbeat.lan())
+                                            .with("port", heartbeat.port())
+                                            .fixedBy(Fix.on(node.node(), OPEN_PORTS))));
                 }
             }
         }
-        String heartbeats =
-                running
-                        ? ", and all heartbeats arrive"
-                        : "; heartbeats are checked only while the module runs on both nodes";
-        String ok = "The TCP ports are reachable" + (module.mirror() ? heartbeats : "");
+        Text ofMirror = running ? phrase("ok.portsAndHeartbeats") : phrase("ok.portsOnly");
+        Text ok = module.mirror() ? ofMirror : phrase("ok.ports");
         return CheckResult.orElse(findings, Check.PORTS.ok(ok));
     }
 
@@ -122,28 +122,23 @@ final class NetworkChecks {
             if (difference > TOLERATED_CLOCK_MILLIS + clock.uncertainty() + base.uncertainty()) {
                 findings.add(
                         Check.CLOCKS.warn(
-                                node.node(),
-                                "The clocks of %s and %s differ by %s s"
-                                        .formatted(first, node.node(), difference / 1000),
-                                "For the application, time would jump at a failover. Synchronize"
-                                        + " the clocks with NTP.",
-                                step(first, "timedatectl set-ntp true"),
-                                step(node.node(), "timedatectl set-ntp true")));
+                                ProblemCode.CLOCKS_DIFFER
+                                        .on(node.node())
+                                        .with("reference", first)
+                                        .with("seconds", difference / 1000)
+                                        .fixedBy(
+                                                Fix.on(first, "timedatectl set-ntp true"),
+                                                Fix.on(node.node(), "timedatectl set-ntp true"))));
             }
         }
-        return CheckResult.orElse(findings, Check.CLOCKS.ok("The clocks agree"));
+        return CheckResult.orElse(findings, Check.CLOCKS.ok(phrase("ok.clocks")));
     }
 
     private static CheckResult heartbeats(CheckedModule module) {
         if (module.heartbeatNetworks() > 1) {
-            return Check.HEARTBEATS.ok(
-                    "Heartbeats use %s networks".formatted(module.heartbeatNetworks()));
+            return Check.HEARTBEATS.ok(phrase("ok.heartbeats", module.heartbeatNetworks()));
         }
         return Check.HEARTBEATS.warn(
-                "",
-                "Heartbeats use a single network",
-                ("If it fails, each node considers the other one dead. Add a second <lan> to"
-                                + " cluster.xml and a <heartbeat> for it to %s.")
-                        .formatted(module.userconfig()));
+                ProblemCode.SINGLE_NETWORK.problem().with("file", module.userconfig()));
     }
 }

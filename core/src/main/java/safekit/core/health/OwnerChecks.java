@@ -1,6 +1,6 @@
 package safekit.core.health;
 
-import static safekit.core.health.CheckResult.step;
+import static safekit.core.problem.Text.phrase;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,6 +12,10 @@ import java.util.stream.Collectors;
 import safekit.core.health.CheckResult.Check;
 import safekit.core.health.Fact.Account;
 import safekit.core.health.Fact.Kind;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Text;
 
 /**
  * Compares the ids of the users and groups that own replicated files. Files are replicated with
@@ -50,10 +54,7 @@ final class OwnerChecks {
                 new OwnerChecks(reference, node).mismatch().ifPresent(findings::add);
             }
         }
-        return CheckResult.orElse(
-                findings,
-                Check.OWNERS.ok(
-                        "The owners of the replicated files have the same ids on both nodes"));
+        return CheckResult.orElse(findings, Check.OWNERS.ok(phrase("ok.owners")));
     }
 
     /** Otherwise the secondary, whose data carries foreign ids, might be taken as the reference. */
@@ -88,24 +89,16 @@ final class OwnerChecks {
             return Optional.empty();
         }
         boolean fatal = differing.stream().anyMatch(this::breaksFailover);
-        String what = CheckResult.abridge(differing.stream().map(this::describe).toList(), "; ");
-        String consequence =
-                fatal
-                        ? "the application could not use its files after a failover"
-                        : "files may belong to another account after a failover";
-        String remedy =
-                ("Files are replicated with numeric ids, so %s. This command changes the ids on %s"
-                                + " in the account database and in all files that are not"
-                                + " replicated. It restarts the services that run with these ids.")
-                        .formatted(consequence, standby.node());
-        return Optional.of(
-                new CheckResult(
-                        fatal ? CheckResult.Level.ERROR : CheckResult.Level.WARN,
-                        Check.OWNERS,
-                        standby.node(),
-                        "The " + what,
-                        remedy,
-                        List.of(step(standby.node(), command(differing)))));
+        Problem problem =
+                ProblemCode.OWNERS_DIFFER
+                        .on(standby.node())
+                        .with(
+                                "accounts",
+                                CheckResult.abridge(
+                                        differing.stream().map(this::describe).toList(), "; "))
+                        .with("effect", fatal ? phrase("owner.fatal") : phrase("owner.harmless"))
+                        .fixedBy(Fix.on(standby.node(), command(differing)));
+        return Optional.of(fatal ? Check.OWNERS.error(problem) : Check.OWNERS.warn(problem));
     }
 
     /** The owners of the reference's files and the users of its services, users first. */
@@ -153,24 +146,17 @@ final class OwnerChecks {
         return exists ? !owned.isEmpty() : essential || isServiceUser(account);
     }
 
-    private String describe(Account account) {
-        String id = account.kind() == Kind.USER ? "uid" : "gid";
-        String there =
-                counterpart(account).map(other -> id + " " + other.id()).orElse("does not exist");
-        String holder =
-                standby.account(account.kind(), account.id())
-                        .map(other -> ", where %s is %s".formatted(account.id(), other.name()))
-                        .orElse("");
-        return "%s %s has %s %s on %s and %s on %s%s"
-                .formatted(
-                        word(account.kind()),
-                        account.name(),
-                        id,
-                        account.id(),
-                        reference.node(),
-                        there,
-                        standby.node(),
-                        holder);
+    private Text describe(Account account) {
+        boolean user = account.kind() == Kind.USER;
+        Text there =
+                counterpart(account)
+                        .map(other -> Text.of((user ? "uid " : "gid ") + other.id()))
+                        .orElse(phrase("owner.missing"));
+        Object[] ids = {account.name(), account.id(), reference.node(), there, standby.node()};
+        Text both = user ? phrase("owner.user", ids) : phrase("owner.group", ids);
+        return standby.account(account.kind(), account.id())
+                .map(other -> phrase("owner.taken", both, account.id(), other.name()))
+                .orElse(both);
     }
 
     private String command(List<Account> differing) {

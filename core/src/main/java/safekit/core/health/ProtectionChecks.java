@@ -1,13 +1,17 @@
 package safekit.core.health;
 
-import static safekit.core.health.CheckResult.step;
+import static safekit.core.problem.Text.phrase;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import safekit.core.health.CheckResult.Check;
+import safekit.core.problem.Fix;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Text;
 import safekit.core.status.Condition;
 import safekit.core.status.ConfiguredProtection;
-import safekit.core.status.Matter;
 import safekit.core.status.ProtectionJudge;
 import safekit.core.status.ProtectionState;
 
@@ -24,65 +28,59 @@ final class ProtectionChecks {
         ConfiguredProtection protection = module.protection();
         return switch (protection.kind()) {
             case NONE -> List.of(unprotected(module));
-            case WITNESS -> List.of(witness(module, List.copyOf(conditions.values())));
+            case WITNESS -> List.of(witness(module, conditions));
             case ARBITER, FENCING -> {
-                String what =
+                Text what =
                         protection.kind() == ProtectionState.Kind.ARBITER
-                                ? "The arbiter %s is configured".formatted(protection.arbiter())
-                                : "Fencing is configured";
+                                ? phrase("ok.arbiter", protection.arbiter())
+                                : phrase("ok.fencing");
                 List<CheckResult> findings =
                         new ProtectionJudge(module.name(), conditions)
-                                .problems().stream().map(ProtectionChecks::warning).toList();
+                                .problems().stream().map(Check.WITNESS::warn).toList();
                 yield CheckResult.orElse(findings, Check.WITNESS.ok(what));
             }
         };
     }
 
-    private static CheckResult warning(Matter problem) {
-        String what = Character.toUpperCase(problem.what().charAt(0)) + problem.what().substring(1);
-        return Check.WITNESS.warn(
-                "", what, problem.cause(), problem.steps().toArray(Matter.Step[]::new));
-    }
-
     private static CheckResult unprotected(CheckedModule module) {
-        String risk = "If all heartbeats fail, both nodes become primary (split brain). ";
-        String what = "No arbiter, fencing or witness is configured";
+
         if (!module.spareNodes().isEmpty()) {
             return Check.WITNESS.warn(
-                    "", what, risk + "An arbiter prevents that.", addArbiter(module));
+                    ProblemCode.NO_PROTECTION
+                            .problem()
+                            .with("advice", phrase("arbiter.prevents"))
+                            .fixedBy(addArbiter(module)));
         }
         return Check.WITNESS.warn(
-                "",
-                what,
-                risk
-                        + ("Add a third node to the cluster as arbiter. With two nodes, add <fencing>,"
-                                        + " or a <splitbrain> checker with the address of a router, to %s.")
-                                .formatted(module.userconfig()));
+                ProblemCode.NO_PROTECTION
+                        .problem()
+                        .with("advice", phrase("arbiter.alternatives", module.userconfig())));
     }
 
-    private static CheckResult witness(CheckedModule module, List<Condition> conditions) {
-        if (conditions.stream()
-                .map(Condition::protection)
-                .anyMatch(each -> each != null && each.fails())) {
+    private static CheckResult witness(CheckedModule module, Map<String, Condition> conditions) {
+        var failing = new ArrayList<String>();
+        conditions.forEach(
+                (node, condition) -> {
+                    ProtectionState state = condition.protection();
+                    if (state != null && state.fails()) {
+                        failing.add(node);
+                    }
+                });
+        if (!failing.isEmpty()) {
             return Check.WITNESS.warn(
-                    "",
-                    "The witness does not answer",
-                    "A node that reaches no witness waits when the heartbeats stop. Check the addresses of the <splitbrain> checker.",
-                    step("", "safekit status"));
+                    ProblemCode.WITNESS_UNREACHABLE
+                            .problem()
+                            .with("nodes", Text.and(failing))
+                            .fixedBy(Fix.run("safekit status")));
         }
         if (module.spareNodes().isEmpty()) {
-            return Check.WITNESS.ok("A witness is configured");
+            return Check.WITNESS.ok(phrase("ok.witness"));
         }
-        return Check.WITNESS.warn(
-                "",
-                "A witness is configured, but no arbiter",
-                "If both nodes reach the witness but not each other, both become primary (split brain). An arbiter prevents that.",
-                addArbiter(module));
+        return Check.WITNESS.warn(ProblemCode.WITNESS_ONLY.problem().fixedBy(addArbiter(module)));
     }
 
-    private static Matter.Step addArbiter(CheckedModule module) {
-        return step(
-                "",
+    private static Fix addArbiter(CheckedModule module) {
+        return Fix.run(
                 "safekit arbiter add %s -m %s"
                         .formatted(module.spareNodes().getFirst(), module.name()));
     }

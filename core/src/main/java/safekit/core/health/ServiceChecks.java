@@ -1,7 +1,7 @@
 package safekit.core.health;
 
 import static safekit.core.health.CheckResult.quote;
-import static safekit.core.health.CheckResult.step;
+import static safekit.core.problem.Text.phrase;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,10 @@ import safekit.core.health.CheckResult.Check;
 import safekit.core.health.Fact.InstalledPackage;
 import safekit.core.health.Fact.Topic;
 import safekit.core.health.Fact.Unit;
-import safekit.core.status.Matter;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Text;
 
 /** Checks the application's services, and compares their packages and configuration files. */
 final class ServiceChecks {
@@ -44,19 +47,15 @@ final class ServiceChecks {
             }
         }
         if (results.isEmpty() && nodes.stream().allMatch(node -> node.has(Topic.SERVICES))) {
-            results.add(Check.SERVICES.ok("The services are installed and not enabled"));
+            results.add(Check.SERVICES.ok(phrase("ok.services")));
         }
         results.addAll(
-                pairwise(
-                        Topic.PACKAGES,
-                        this::packages,
-                        Check.PACKAGES.ok("The packages of the services have the same versions")));
+                pairwise(Topic.PACKAGES, this::packages, Check.PACKAGES.ok(phrase("ok.packages"))));
         results.addAll(
                 pairwise(
                         Topic.CONFIGURATION,
                         this::configuration,
-                        Check.CONFIGURATION.ok(
-                                "The configuration files of the services are equal")));
+                        Check.CONFIGURATION.ok(phrase("ok.configuration"))));
         return results;
     }
 
@@ -70,18 +69,18 @@ final class ServiceChecks {
         if (unit.running() && module.replicates() && facts.isReadyIn(ModuleState.SECOND)) {
             findings.add(
                     Check.SERVICES.error(
-                            node,
-                            "%s is running on the secondary %s".formatted(unit.unit(), node),
-                            "A failover would not restart it, so it would not see the current data.",
-                            step(node, "systemctl stop " + name)));
+                            ProblemCode.SERVICE_ON_SECONDARY
+                                    .on(node)
+                                    .about(unit.unit())
+                                    .fixedBy(Fix.on(node, "systemctl stop " + name))));
         }
         if (unit.enabled()) {
             findings.add(
                     Check.SERVICES.warn(
-                            node,
-                            "%s is enabled on %s".formatted(unit.unit(), node),
-                            "systemd would start it at boot, whatever the node's role is.",
-                            step(node, "systemctl disable " + name)));
+                            ProblemCode.SERVICE_ENABLED
+                                    .on(node)
+                                    .about(unit.unit())
+                                    .fixedBy(Fix.on(node, "systemctl disable " + name))));
         }
         return findings;
     }
@@ -90,20 +89,21 @@ final class ServiceChecks {
         String node = facts.node();
         String name = quote(unit.unit());
         return switch (unit.loadState()) {
-            case "not-found" -> missing(facts, unit.service(), "The service " + unit.unit());
+            case "not-found" ->
+                    missing(facts, unit.service(), ProblemCode.SERVICE_MISSING, unit.unit());
             case "masked" ->
                     Check.SERVICES.error(
-                            node,
-                            "The service %s is masked on %s".formatted(unit.unit(), node),
-                            "The application cannot start there.",
-                            step(node, "systemctl unmask " + name));
+                            ProblemCode.SERVICE_MASKED
+                                    .on(node)
+                                    .about(unit.unit())
+                                    .fixedBy(Fix.on(node, "systemctl unmask " + name)));
             default ->
                     Check.SERVICES.error(
-                            node,
-                            "systemd cannot load %s on %s (%s)"
-                                    .formatted(unit.unit(), node, unit.loadState()),
-                            "The application cannot start there. Correct the unit file.",
-                            step(node, "systemd-analyze verify " + name));
+                            ProblemCode.SERVICE_INVALID
+                                    .on(node)
+                                    .about(unit.unit())
+                                    .with("state", unit.loadState())
+                                    .fixedBy(Fix.on(node, "systemd-analyze verify " + name)));
         };
     }
 
@@ -117,20 +117,29 @@ final class ServiceChecks {
             boolean installed = same.stream().anyMatch(unit -> unit.loadState().equals(LOADED));
             boolean present = same.stream().anyMatch(unit -> unit.unit().equals(worker.unit()));
             if (module.replicates() && worker.worker() && installed && !present) {
-                findings.add(missing(node, worker.service(), "The service " + worker.unit()));
+                findings.add(
+                        missing(
+                                node,
+                                worker.service(),
+                                ProblemCode.SERVICE_MISSING,
+                                worker.unit()));
             }
         }
         for (Fact.StartFile file : node.all(Fact.StartFile.class)) {
             var present = new Fact.StartFile(file.service(), file.path(), true);
             if (!file.exists() && nodes.stream().anyMatch(each -> each.facts().contains(present))) {
-                String what = "The file %s of %s".formatted(file.path(), file.service());
-                findings.add(missing(node, file.service(), what));
+                findings.add(
+                        missing(
+                                node,
+                                file.service(),
+                                ProblemCode.SERVICE_FILE_MISSING,
+                                file.path()));
             }
         }
         return findings;
     }
 
-    private CheckResult missing(NodeFacts node, String service, String what) {
+    private CheckResult missing(NodeFacts node, String service, ProblemCode code, String item) {
         List<String> installed =
                 node.all(InstalledPackage.class).stream().map(InstalledPackage::name).toList();
         List<InstalledPackage> wanted =
@@ -139,30 +148,24 @@ final class ServiceChecks {
                         .filter(each -> each.service().equals(service))
                         .filter(each -> !installed.contains(each.name()))
                         .toList();
-        String sentence = "%s does not exist on %s".formatted(what, node.node());
+        Problem problem = code.on(node.node()).about(item).with("service", service);
         if (wanted.isEmpty() || !node.has(Topic.PACKAGES)) {
-            return Check.SERVICES.error(
-                    node.node(),
-                    sentence,
-                    "The application cannot start there. Install and configure it in the same way"
-                            + " on all nodes, then run systemctl daemon-reload.");
+            return Check.SERVICES.error(problem.with("advice", phrase("service.setUp")));
         }
         return Check.SERVICES.error(
-                node.node(),
-                sentence,
-                "The application cannot start there. Install its packages.",
-                install("", node.node(), wanted),
-                step(node.node(), "systemctl disable --now " + quote(service)));
+                problem.with("advice", phrase("service.install"))
+                        .fixedBy(
+                                install(node.node(), wanted),
+                                Fix.on(node.node(), "systemctl disable --now " + quote(service))));
     }
 
-    private Matter.Step install(String when, String node, List<InstalledPackage> packages) {
+    private Fix install(String node, List<InstalledPackage> packages) {
         String names =
                 packages.stream()
                         .map(each -> quote(each.name()))
                         .distinct()
                         .collect(Collectors.joining(" "));
-        return new Matter.Step(
-                when,
+        return Fix.on(
                 node,
                 "safekit maintenance run -m %s -- %s install -y %s"
                         .formatted(module.name(), packages.getFirst().installer(), names));
@@ -190,18 +193,18 @@ final class ServiceChecks {
         if (differing.isEmpty()) {
             return List.of();
         }
-        var details = new ArrayList<String>();
+        var details = new ArrayList<Text>();
         for (String name : differing) {
             details.add(
-                    "%s is %s on %s and %s on %s"
-                            .formatted(
-                                    name,
-                                    expected.getOrDefault(name, "not installed"),
-                                    reference.node(),
-                                    actual.getOrDefault(name, "not installed"),
-                                    node.node()));
+                    phrase(
+                            "service.versions",
+                            name,
+                            version(expected, name),
+                            reference.node(),
+                            version(actual, name),
+                            node.node()));
         }
-        var steps = new ArrayList<Matter.Step>();
+        var steps = new ArrayList<Fix>();
         for (NodeFacts target : List.of(node, reference)) {
             NodeFacts other = target.equals(node) ? reference : node;
             List<InstalledPackage> wanted =
@@ -209,15 +212,21 @@ final class ServiceChecks {
                             .filter(each -> differing.contains(each.name()))
                             .toList();
             if (!wanted.isEmpty()) {
-                steps.add(install("If " + target.node() + " is behind", target.node(), wanted));
+                steps.add(install(target.node(), wanted).when("when.behind", target.node()));
             }
         }
         return List.of(
                 Check.PACKAGES.warn(
-                        node.node(),
-                        "The package " + CheckResult.abridge(details, "; "),
-                        "An older version may be unable to read what a newer one has written.",
-                        steps.toArray(Matter.Step[]::new)));
+                        ProblemCode.PACKAGES_DIFFER
+                                .on(node.node())
+                                .about(service)
+                                .with("versions", CheckResult.abridge(details, "; "))
+                                .fixedBy(steps)));
+    }
+
+    private static Text version(Map<String, String> versions, String name) {
+        String version = versions.get(name);
+        return version == null ? phrase("service.notInstalled") : Text.of(version);
     }
 
     private static Map<String, String> versions(NodeFacts node, String service) {
@@ -233,26 +242,22 @@ final class ServiceChecks {
     private List<CheckResult> configuration(NodeFacts node, String service) {
         Map<String, String> expected = digests(reference, service);
         Map<String, String> actual = digests(node, service);
-        var details = new ArrayList<String>();
+        var details = new ArrayList<Text>();
         for (String path : differingKeys(expected, actual)) {
             boolean both = expected.containsKey(path) && actual.containsKey(path);
             String holder = expected.containsKey(path) ? reference.node() : node.node();
-            details.add(both ? path : "%s (only on %s)".formatted(path, holder));
+            details.add(both ? Text.of(path) : phrase("service.onlyOn", path, holder));
         }
         if (details.isEmpty()) {
             return List.of();
         }
         return List.of(
                 Check.CONFIGURATION.warn(
-                        node.node(),
-                        "Configuration files of %s differ between %s and %s: %s"
-                                .formatted(
-                                        service,
-                                        reference.node(),
-                                        node.node(),
-                                        CheckResult.abridge(details, ", ")),
-                        "These files are not replicated. Unless the difference is intended, copy"
-                                + " the correct version to the other node."));
+                        ProblemCode.SERVICE_FILES_DIFFER
+                                .on(node.node())
+                                .about(service)
+                                .with("reference", reference.node())
+                                .with("files", CheckResult.abridge(details, ", "))));
     }
 
     private static Map<String, String> digests(NodeFacts node, String service) {

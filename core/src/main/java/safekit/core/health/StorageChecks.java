@@ -1,14 +1,20 @@
 package safekit.core.health;
 
 import static safekit.core.health.CheckResult.quote;
-import static safekit.core.health.CheckResult.step;
+import static safekit.core.problem.Text.phrase;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import safekit.core.base.ModuleState;
 import safekit.core.health.CheckResult.Check;
 import safekit.core.health.Fact.Volume;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Text;
 
 /** Checks the volumes of the replicated directories: mounted, large enough, equally capable. */
 final class StorageChecks {
@@ -16,14 +22,18 @@ final class StorageChecks {
     private static final long LOW_PERCENT = 10;
 
     /** What a file system cannot store although others can. */
-    private static final Map<String, String> LIMITS =
+    private static final Map<String, Text> LIMITS =
             Map.of(
                     "ext4",
-                            "more than 4 KiB of extended attributes per file, or files above 16 TiB",
-                    "ext3", "more than 4 KiB of extended attributes per file, or files above 2 TiB",
-                    "btrfs", "extended attributes above 16 KiB, or more than 65535 links to a file",
-                    "f2fs", "more than 4 KiB of extended attributes per file, or files above 4 TiB",
-                    "tmpfs", "anything across a reboot");
+                    phrase("limit.sizes", "ext4", 16),
+                    "ext3",
+                    phrase("limit.sizes", "ext3", 2),
+                    "btrfs",
+                    phrase("limit.btrfs"),
+                    "f2fs",
+                    phrase("limit.sizes", "f2fs", 4),
+                    "tmpfs",
+                    phrase("limit.tmpfs"));
 
     private StorageChecks() {}
 
@@ -46,13 +56,13 @@ final class StorageChecks {
         var results = new ArrayList<CheckResult>();
         if (nodes.stream().noneMatch(node -> node.all(Volume.class).isEmpty())) {
             if (mounts.isEmpty()) {
-                mounts.add(Check.VOLUMES.ok("The volumes are mounted and writable"));
+                mounts.add(Check.VOLUMES.ok(phrase("ok.volumes")));
             }
             if (space.isEmpty()) {
-                space.add(Check.SPACE.ok("There is enough free space, and enough inodes"));
+                space.add(Check.SPACE.ok(phrase("ok.space")));
             }
             if (types.isEmpty() && nodes.size() > 1) {
-                types.add(Check.FILESYSTEMS.ok("The file systems are of the same type"));
+                types.add(Check.FILESYSTEMS.ok(phrase("ok.filesystems")));
             }
         }
         List.of(mounts, space, types).forEach(results::addAll);
@@ -70,52 +80,54 @@ final class StorageChecks {
         for (Fact.Unmounted volume : facts.all(Fact.Unmounted.class)) {
             findings.add(
                     Check.VOLUMES.warn(
-                            node,
-                            "%s is listed in /etc/fstab but not mounted on %s"
-                                    .formatted(volume.mountPoint(), node),
-                            ("The replicated directory %s is not on that volume now. Mount it while"
-                                            + " the module is stopped there, or remove the entry.")
-                                    .formatted(volume.directory()),
-                            step(node, "findmnt --fstab " + quote(volume.mountPoint()))));
+                            ProblemCode.VOLUME_UNMOUNTED
+                                    .on(node)
+                                    .about(volume.mountPoint())
+                                    .with("directory", volume.directory())
+                                    .fixedBy(
+                                            Fix.on(
+                                                    node,
+                                                    "findmnt --fstab "
+                                                            + quote(volume.mountPoint())))));
         }
         for (Volume volume : facts.all(Volume.class)) {
             if (volume.readOnly()) {
                 findings.add(
                         Check.VOLUMES.error(
-                                node,
-                                "The volume of %s is read-only on %s"
-                                        .formatted(volume.directory(), node),
-                                "Look for disk errors in the kernel log, then mount %s read-write."
-                                        .formatted(volume.mountPoint()),
-                                step(node, "journalctl --no-pager -k -p warning")));
+                                ProblemCode.VOLUME_READ_ONLY
+                                        .on(node)
+                                        .about(volume.directory())
+                                        .with("mountPoint", volume.mountPoint())
+                                        .fixedBy(
+                                                Fix.on(
+                                                        node,
+                                                        "journalctl --no-pager -k -p warning"))));
             }
         }
         return findings;
     }
 
     private static List<CheckResult> space(String node, Volume volume) {
-        String subject = "The volume of %s on %s".formatted(volume.directory(), node);
-        String remedy = "Delete files outside the replicated directory, or enlarge the volume.";
-        var show = step(node, "df -h --output " + quote(volume.directory()));
+
+        var show = Fix.on(node, "df -h --output " + quote(volume.directory()));
+        Problem full = ProblemCode.VOLUME_FULL.on(node).about(volume.directory()).fixedBy(show);
+        Problem low =
+                ProblemCode.VOLUME_NEARLY_FULL.on(node).about(volume.directory()).fixedBy(show);
         boolean counted = volume.totalInodes() > 0;
         if (volume.freeBytes() < MIB) {
-            return List.of(Check.SPACE.error(node, subject + " is full", remedy, show));
+            return List.of(Check.SPACE.error(full.with("shortage", phrase("volume.full"))));
         } else if (counted && volume.freeInodes() == 0) {
-            return List.of(Check.SPACE.error(node, subject + " has no free inodes", remedy, show));
+            return List.of(Check.SPACE.error(full.with("shortage", phrase("volume.noInodes"))));
         }
         var findings = new ArrayList<CheckResult>();
         if (volume.freeBytes() < volume.totalBytes() / 100 * LOW_PERCENT) {
-            String what =
-                    "%s has only %s of %s MiB free"
-                            .formatted(
-                                    subject, volume.freeBytes() / MIB, volume.totalBytes() / MIB);
-            findings.add(Check.SPACE.warn(node, what, remedy, show));
+            Text left =
+                    phrase("volume.lowSpace", volume.freeBytes() / MIB, volume.totalBytes() / MIB);
+            findings.add(Check.SPACE.warn(low.with("shortage", left)));
         }
         if (counted && volume.freeInodes() < volume.totalInodes() / 100 * LOW_PERCENT) {
-            String what =
-                    "%s has only %s of %s inodes free"
-                            .formatted(subject, volume.freeInodes(), volume.totalInodes());
-            findings.add(Check.SPACE.warn(node, what, remedy, show));
+            Text left = phrase("volume.lowInodes", volume.freeInodes(), volume.totalInodes());
+            findings.add(Check.SPACE.warn(low.with("shortage", left)));
         }
         return findings;
     }
@@ -137,15 +149,12 @@ final class StorageChecks {
         }
         return List.of(
                 Check.SPACE.warn(
-                        node.node(),
-                        "%s holds about %s MiB on %s, but %s has room for only %s MiB"
-                                .formatted(
-                                        volume.directory(),
-                                        needed / MIB,
-                                        reference.node(),
-                                        node.node(),
-                                        room / MIB),
-                        "A resync may fill the volume. Enlarge it."));
+                        ProblemCode.VOLUME_TOO_SMALL
+                                .on(node.node())
+                                .about(volume.directory())
+                                .with("needed", needed / MIB)
+                                .with("reference", reference.node())
+                                .with("room", room / MIB)));
     }
 
     private static long bytes(NodeFacts node, String directory) {
@@ -159,20 +168,19 @@ final class StorageChecks {
         if (one.type().equals(other.type())) {
             return List.of();
         }
-        var remedy = new StringBuilder();
-        for (String type : List.of(one.type(), other.type())) {
-            if (LIMITS.containsKey(type)) {
-                remedy.append("%s cannot store %s. ".formatted(type, LIMITS.get(type)));
-            }
-        }
+        List<Text> limits =
+                Stream.of(one.type(), other.type())
+                        .map(LIMITS::get)
+                        .filter(Objects::nonNull)
+                        .toList();
         return List.of(
                 Check.FILESYSTEMS.warn(
-                        second,
-                        "%s is on %s on %s and on %s on %s"
-                                .formatted(
-                                        one.directory(), one.type(), first, other.type(), second),
-                        remedy
-                                + "Replication stops at a file that the secondary cannot store, so"
-                                + " use the same type of file system on both nodes."));
+                        ProblemCode.FILESYSTEMS_DIFFER
+                                .on(second)
+                                .about(one.directory())
+                                .with("referenceType", one.type())
+                                .with("reference", first)
+                                .with("type", other.type())
+                                .with("limits", Text.join(" ", limits))));
     }
 }

@@ -5,8 +5,9 @@ import java.util.List;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.config.module.service.Mode;
+import safekit.core.problem.Impact;
+import safekit.core.problem.Problem;
 import safekit.core.status.Condition;
-import safekit.core.status.ReportedProblem;
 
 /**
  * What {@code safekit node drain} does with each module of a node. If there is any refusal, it does
@@ -43,10 +44,10 @@ public record DrainPlan(
     }
 
     /** The {@link Peer#obstacle} that follows from the problems that a node reports. */
-    public static String obstacle(String node, String module, List<ReportedProblem> problems) {
+    public static String obstacle(String node, String module, List<Problem> problems) {
         return problems.stream()
-                .filter(each -> each.matter().module().equals(module))
-                .filter(each -> each.impact() != ReportedProblem.Impact.NONE)
+                .filter(each -> each.module().equals(module))
+                .filter(each -> each.impact() != Impact.NONE)
                 .map(each -> "reports a problem: " + each.reportedBy(node).what())
                 .findFirst()
                 .orElse("");

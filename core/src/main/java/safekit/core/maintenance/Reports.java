@@ -1,14 +1,14 @@
 package safekit.core.maintenance;
 
-import static safekit.core.status.ReportedProblem.NODE;
+import static safekit.core.problem.Text.phrase;
 
 import java.util.List;
 import java.util.function.LongFunction;
-import safekit.core.status.Matter;
-import safekit.core.status.Matter.Level;
-import safekit.core.status.Matter.Step;
-import safekit.core.status.ReportedProblem;
-import safekit.core.status.Suspension;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Suspension;
+import safekit.core.problem.Text;
 
 /**
  * What {@code safekit status} reports about maintenance, drained nodes and switches.
@@ -16,73 +16,45 @@ import safekit.core.status.Suspension;
  * @param dates formats seconds since 1970 as local time
  */
 public record Reports(LongFunction<String> dates) {
-    private static final String SUSPENDED = "Checkers, process monitoring and failover are off";
 
     /** A module in maintenance. All nodes report the same text, so status shows it once. */
-    public ReportedProblem window(String module, Window window, long nowMillis) {
-        String end = dates.apply(window.until());
-        boolean overdue = window.isOverdue(nowMillis);
-        String cause =
-                "Started by %s at %s%s. %s."
-                        .formatted(
-                                window.author(),
-                                dates.apply(window.since()),
-                                window.reason().isEmpty() ? "" : " (" + window.reason() + ")",
-                                SUSPENDED);
-        return problem(
-                        Level.ATTENTION,
-                        module,
-                        (overdue
-                                        ? "still in maintenance, which was to end at "
-                                        : "in maintenance until ")
-                                + end,
-                        overdue
-                                ? cause
-                                        + " They resume as soon as the application runs and all checkers"
-                                        + " and monitored processes are up."
-                                : cause,
-                        end(module))
-                .about(
+    public Problem window(String module, Window window, long nowMillis) {
+        return (window.isOverdue(nowMillis)
+                        ? ProblemCode.MAINTENANCE_OVERDUE
+                        : ProblemCode.MAINTENANCE)
+                .problem()
+                .in(module)
+                .with("until", dates.apply(window.until()))
+                .with("author", window.author())
+                .with("time", dates.apply(window.since()))
+                .with("reason", window.reason().isEmpty() ? "" : " (" + window.reason() + ")")
+                .with(
                         new Suspension(
                                 Suspension.MAINTENANCE,
                                 window.since(),
                                 window.until(),
                                 window.author(),
-                                window.reason()));
+                                window.reason()))
+                .fixedBy(end(module));
     }
 
     /** What keeps supervision from resuming on this node. */
-    public ReportedProblem failed(String module, Observation observation, boolean ready) {
+    public Problem failed(String module, Observation observation, boolean ready) {
         String command = ready ? "safekit restart -m " : "safekit log -m ";
-        return problem(
-                Level.ATTENTION,
-                module,
-                "maintenance cannot end on %s: %s".formatted(NODE, observation.detail()),
-                "Nothing is restarted automatically, because the application may be half upgraded.",
-                new Step("When the cause is fixed", "", command + module));
+        return ProblemCode.MAINTENANCE_BLOCKED
+                .here()
+                .in(module)
+                .with("detail", observation.detail())
+                .fixedBy(Fix.run(command + module).when("when.fixed"));
     }
 
     /** A {@code safekit maintenance run} on this node. */
-    public ReportedProblem run(String module, String author, long since, boolean ended) {
-        String started =
-                "Started by %s at %s. %s on that node"
-                        .formatted(author, dates.apply(since), SUSPENDED);
-        var run = new Suspension(Suspension.COMMAND, since, 0, author, "");
-        if (!ended) {
-            return problem(
-                            Level.ATTENTION,
-                            module,
-                            "a maintenance command is running on " + NODE,
-                            started + " until the command ends.")
-                    .about(run);
-        }
-        return problem(
-                        Level.ATTENTION,
-                        module,
-                        "a maintenance command has ended on " + NODE,
-                        started + " until all checkers and monitored processes are up.",
-                        end(module))
-                .about(run);
+    public Problem run(String module, String author, long since, boolean ended) {
+        Problem problem =
+                ended
+                        ? ProblemCode.MAINTENANCE_COMMAND_ENDED.here().fixedBy(end(module))
+                        : ProblemCode.MAINTENANCE_COMMAND.here();
+        return suspended(problem.in(module), Suspension.COMMAND, author, since);
     }
 
     /**
@@ -91,21 +63,18 @@ public record Reports(LongFunction<String> dates) {
      * @param serving the mirrors and farms that it serves nevertheless, after a failover for
      *     example
      */
-    public ReportedProblem drained(String author, long since, List<String> serving) {
-        String cause = "Drained by %s at %s.".formatted(author, dates.apply(since));
-        var resume = new Step("When the work on it is done", "", "safekit node resume");
-        var drain = new Suspension(Suspension.DRAIN, since, 0, author, "");
-        if (serving.isEmpty()) {
-            return problem(Level.ATTENTION, "", NODE + " is drained", cause, resume).about(drain);
-        }
-        return problem(
-                        Level.ATTENTION,
-                        "",
-                        "%s is drained, but runs %s".formatted(NODE, String.join(", ", serving)),
-                        cause,
-                        new Step("Before you work on it", "", "safekit node drain"),
-                        resume)
-                .about(drain);
+    public Problem drained(String author, long since, List<String> serving) {
+        Fix resume = Fix.run("safekit node resume").when("when.workDone");
+        Problem problem =
+                serving.isEmpty()
+                        ? ProblemCode.NODE_DRAINED.here().fixedBy(resume)
+                        : ProblemCode.DRAINED_NODE_ACTIVE
+                                .here()
+                                .with("modules", Text.join(", ", serving))
+                                .fixedBy(
+                                        Fix.run("safekit node drain").when("when.beforeWork"),
+                                        resume);
+        return suspended(problem, Suspension.DRAIN, author, since);
     }
 
     /**
@@ -114,41 +83,29 @@ public record Reports(LongFunction<String> dates) {
      * @param name the command that sets it, such as {@code checker}
      * @param author empty if an earlier version stored the switch
      */
-    public ReportedProblem switchedOff(String module, String name, String author, long since) {
-        return problem(
-                        Level.WELL,
-                        module,
-                        "%s is off on %s".formatted(name, NODE),
-                        "Switched off%s at %s."
-                                .formatted(
-                                        author.isEmpty() ? "" : " by " + author,
-                                        dates.apply(since)),
-                        new Step(
-                                "To switch it on",
-                                "",
-                                "safekit %s on -m %s".formatted(name, module)))
-                .about(new Suspension(name, since, 0, author, ""));
+    public Problem switchedOff(String module, String name, String author, long since) {
+        return suspended(
+                        ProblemCode.SWITCHED_OFF.here().in(module).about(name), name, author, since)
+                .with("author", author.isEmpty() ? Text.EMPTY : phrase("by", author))
+                .fixedBy(
+                        Fix.run("safekit %s on -m %s".formatted(name, module))
+                                .when("when.switchOn"));
     }
 
     /**
      * Maintenance that this node cannot apply, so that supervision may differ from what is shown.
      */
-    public static ReportedProblem notApplied(String module, String why) {
-        return problem(
-                Level.ATTENTION,
-                module,
-                NODE + " cannot apply the maintenance settings",
-                why + ". It keeps trying.");
+    public static Problem notApplied(String module, String why) {
+        return ProblemCode.MAINTENANCE_NOT_APPLIED.here().in(module).with("error", why);
     }
 
-    private static Step end(String module) {
-        return new Step("To end it now", "", "safekit maintenance off -m " + module);
+    private static Fix end(String module) {
+        return Fix.run("safekit maintenance off -m " + module).when("when.endNow");
     }
 
-    private static ReportedProblem problem(
-            Level level, String module, String what, String cause, Step... steps) {
-        return new ReportedProblem(
-                new Matter(level, module, what, cause, List.of(steps)),
-                ReportedProblem.Impact.NONE);
+    private Problem suspended(Problem problem, String kind, String author, long since) {
+        return problem.with("author", author)
+                .with("time", dates.apply(since))
+                .with(new Suspension(kind, since, 0, author, ""));
     }
 }

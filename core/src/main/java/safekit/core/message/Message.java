@@ -215,7 +215,7 @@ public enum Message {
      * allows.
      */
     PROCESS_RUNS_TOO_OFTEN(932, C, "errd", "Process <name> runs <count> times, at most <most>"),
-    SERVICES_UNKNOWN(933, E, "errd", "Nobody knows which services run: <why>"),
+    SERVICES_UNKNOWN(933, E, "errd", "Cannot query systemd for the state of services: <why>"),
     /** The first line after a time in which the log could not be written. */
     LINES_LOST(909, E, "heart", "<count> lines of this log are lost: <reason>"),
 
@@ -234,10 +234,7 @@ public enum Message {
             956,
             E,
             "rfsplug",
-            "<node> serves data that is older than what it had with this server (was a snapshot"
-                    + " restored?), so changes that only this server has would be lost. To go on"
-                    + " with the data of this server: safekit stop -m <module> on <node>, then"
-                    + " safekit prim -m <module> here. To give it up (copy the directories away first:"
+            "<node> is running with outdated data (was a snapshot restored?). Resyncing from it would discard this node's newer changes. To keep this node's data: safekit stop -m <module> on <node>, then safekit prim -m <module> here. To discard it (copy the directories away first:"
                     + " the quarantine takes only what fits): safekit stop -m <module>, then safekit"
                     + " second fullsync -m <module> here"),
     /** One node's disk went back and that node served alone since; neither server serves now. */
@@ -256,9 +253,7 @@ public enum Message {
             958,
             E,
             "rfsplug",
-            "This server and <node> have both served alone and were stopped before they met, so neither"
-                    + " serves by itself. On the server whose data shall go on: safekit stop -m <module>,"
-                    + " safekit prim -m <module>. What only the other one has goes to its quarantine"),
+            "Unresolved split brain with <node>: choose which node's data to keep. On that node, run safekit stop -m <module>, then safekit prim -m <module>. The other node's changes are saved in its quarantine"),
     COPY_BROKE_OFF(
             959,
             E,

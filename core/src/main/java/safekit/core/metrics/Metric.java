@@ -17,6 +17,7 @@ public enum Metric {
     NODE_DRAINED(GAUGE, "Whether this node is drained."),
     PEER_REACHABLE(GAUGE, "Whether another node of the cluster is reachable.", "peer"),
     STATUS_PROBLEMS(GAUGE, "Problems that safekit status reports.", "module", "severity"),
+    PROBLEM(GAUGE, "An open problem or notice.", "code", "severity", "module", "node", "item"),
 
     MODULE_INFO(INFO, "A module that is configured on this node.", "module", "mode"),
     MODULE_RESPONDING(GAUGE, "Whether the process of a started module answers.", "module"),

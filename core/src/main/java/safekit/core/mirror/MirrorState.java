@@ -525,6 +525,11 @@ public final class MirrorState implements Cloneable {
         return peerSilenceNanos() >= settings.doubtNanos();
     }
 
+    /** Whether this node will try to take over if the primary stays unreachable. */
+    public boolean wouldTakeOver() {
+        return phase == Phase.SECONDARY && grant && failover;
+    }
+
     /** How long the peer has given no sign of life. */
     public long peerSilenceNanos() {
         return running - Silence.lastSign(this);

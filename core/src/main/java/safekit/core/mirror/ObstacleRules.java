@@ -128,7 +128,7 @@ final class ObstacleRules {
         if (due && ready && s.phase == Phase.PRIMARY && s.ending == null) {
             s.givesRoleFrom = s.running + (FIRST_STAY << s.roleGiven);
             s.roleGiven = Math.min(s.roleGiven + 1, STAY_DOUBLINGS);
-            String why = "this server cannot serve now: the other one gets the role";
+            String why = "This node cannot run the application: failing over to the secondary";
             move.because(why);
             move.log(Message.PRINT_EVENT.line(why).from("heart"));
             LeaveRules.stop(move, new MirrorState.Ending(Action.stopwait, true, false));

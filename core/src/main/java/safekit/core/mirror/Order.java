@@ -69,6 +69,11 @@ public record Order(
     /** The start of a module that starts with its machine. */
     public static final Order WITH_MACHINE = new Order(Command.start, false, AT_BOOT, false, "");
 
+    /** Whether this user, script or component gave the order. */
+    public boolean isBy(String name) {
+        return author.equals(CALLED_BY + name);
+    }
+
     /** The line of the module log for this order. */
     public LogLine line() {
         if (author.equals(AUTOMATIC.author())) {

@@ -65,7 +65,7 @@ final class SecondRules {
         boolean first = Silence.isDoubt(move) && !s.claiming;
         if (first) {
             s.claiming = true;
-            move.because("the primary is silent: claims its role");
+            move.because("the primary has stopped answering, so a failover is prepared");
             move.askAfresh();
         }
         if (first || (s.claiming && pulse)) {

@@ -147,12 +147,12 @@ public record Settings(
     }
 
     /** After how much silence a node that serves gives its peer up. */
-    long lossNanos() {
+    public long lossNanos() {
         return protection.primaryNanos(timeoutNanos);
     }
 
     /** After how much silence a secondary with an arbiter or fencing tries to take over. */
-    long takeoverNanos() {
+    public long takeoverNanos() {
         return protection.secondaryNanos(timeoutNanos);
     }
 

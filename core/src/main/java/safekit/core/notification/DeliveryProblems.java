@@ -1,83 +1,65 @@
 package safekit.core.notification;
 
-import java.util.Arrays;
-import java.util.List;
 import safekit.core.message.CommandText;
-import safekit.core.status.Matter;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
 
 /** What {@code safekit status} reports while a node cannot deliver its notifications. */
 public final class DeliveryProblems {
-    private static final String PREFIX = "Notifications from ";
 
     private DeliveryProblems() {}
 
-    public static ReportedProblem failing(String target, String error) {
-        return problem(
-                "to the target %s fail".formatted(target),
-                "Pending events are kept. Cause: " + error,
-                "safekit notification test " + CommandText.shellWord(target));
+    public static Problem failing(String target, String error) {
+        return ProblemCode.NOTIFICATION_TARGET_FAILS
+                .here()
+                .about(target)
+                .with("error", error)
+                .fixedBy(Fix.run("safekit notification test " + CommandText.shellWord(target)));
     }
 
-    public static ReportedProblem notRunning(String logCommand) {
-        return problem(
-                "are not sent, because safenotif is not running",
-                "Events are kept until it runs again.",
-                logCommand,
-                "safekit notification enable");
+    public static Problem notRunning(String logCommand) {
+        return ProblemCode.NOTIFIER_DOWN
+                .here()
+                .fixedBy(Fix.run(logCommand), Fix.run("safekit notification enable"));
     }
 
-    public static ReportedProblem noTarget() {
-        return problem(
-                "have no target",
-                "Notifications are enabled, but this node would not report a failover.",
-                "safekit help notification");
+    public static Problem noTarget() {
+        return ProblemCode.NOTIFICATION_NO_TARGET
+                .here()
+                .fixedBy(Fix.run("safekit help notification"));
     }
 
-    public static ReportedProblem invalidFile(String error) {
-        return problem(
-                "cannot use " + Target.OF_FILE, error, "safekit -r safenotif -testconfiguration");
+    public static Problem invalidFile(String error) {
+        return ProblemCode.NOTIFICATION_FILE_INVALID
+                .here()
+                .about(Target.OF_FILE)
+                .with("error", error)
+                .fixedBy(Fix.run("safekit -r safenotif -testconfiguration"));
     }
 
-    public static ReportedProblem notCollected(String error) {
-        return problem("are not collected", "Cause: " + error, "safekit notification status");
+    public static Problem notCollected(String error) {
+        return ProblemCode.NOTIFICATIONS_NOT_COLLECTED
+                .here()
+                .with("error", error)
+                .fixedBy(Fix.run("safekit notification status"));
     }
 
     /** A notice, not a problem: the cluster's target of that name is in use. */
-    public static ReportedProblem replaced(String target, String backup) {
-        return new ReportedProblem(
-                new Matter(
-                        Matter.Level.WELL,
-                        "",
-                        "the notification target %s of %s was replaced by the cluster's target of that name"
-                                .formatted(target, ReportedProblem.NODE),
-                        "Its former settings were saved in %s.".formatted(backup),
-                        List.of(
-                                new Matter.Step(
-                                        "to see the current targets",
-                                        "",
-                                        "safekit notification status"),
-                                new Matter.Step(
-                                        "if the file is no longer needed",
-                                        "",
-                                        "rm " + CommandText.shellWord(backup)))),
-                ReportedProblem.Impact.NONE);
+    public static Problem replaced(String target, String backup) {
+        return ProblemCode.NOTIFICATION_TARGET_REPLACED
+                .here()
+                .about(target)
+                .with("file", backup)
+                .fixedBy(
+                        Fix.run("safekit notification status").when("when.targets"),
+                        Fix.run("rm " + CommandText.shellWord(backup)).when("when.unneeded"));
     }
 
+    /** Older nodes send no codes, but their wording can no longer change. */
     static boolean includes(Problem problem) {
-        return problem.module().isEmpty() && problem.what().startsWith(PREFIX);
-    }
-
-    private static ReportedProblem problem(String what, String cause, String... commands) {
-        return new ReportedProblem(
-                new Matter(
-                        Matter.Level.ATTENTION,
-                        "",
-                        PREFIX + ReportedProblem.NODE + " " + what,
-                        cause,
-                        Arrays.stream(commands)
-                                .map(each -> new Matter.Step("", "", each))
-                                .toList()),
-                ReportedProblem.Impact.NONE);
+        return problem.code().is(ProblemCode.Trait.DELIVERY)
+                || (problem.code() == ProblemCode.OTHER
+                        && problem.what().startsWith("Notifications from "));
     }
 }

@@ -113,7 +113,7 @@ public record LogPosition(long id, long micros, String state, int trigger, boole
                         : "%s has lost its secondary %s and continues on %s";
         String cause =
                 trigger == Message.ALONE_REMOTE_STOP.key()
-                        ? "The module was stopped on %2$s, by a command, a checker or a shutdown."
+                        ? "The module stopped on %2$s. For the reason, run there: safekit why -m %3$s"
                         : "%1$s no longer receives heartbeats from %2$s.";
         return new Notification(
                 "",
@@ -126,7 +126,7 @@ public record LogPosition(long id, long micros, String state, int trigger, boole
                 true,
                 1,
                 text.formatted(read.module(), read.peer(), read.node()),
-                cause.formatted(read.node(), read.peer()),
+                cause.formatted(read.node(), read.peer(), read.module()),
                 null,
                 null);
     }

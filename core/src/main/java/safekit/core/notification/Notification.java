@@ -3,6 +3,7 @@ package safekit.core.notification;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeFormatter;
 import org.jspecify.annotations.Nullable;
+import safekit.core.status.ProblemPayload;
 
 /**
  * One event. Its components are the JSON members that webhooks and programs receive
@@ -27,7 +28,7 @@ public record Notification(
         String text,
         @Nullable String cause,
         @Nullable Log log,
-        @Nullable Problem problem) {
+        @Nullable ProblemPayload problem) {
 
     public static final String FAILOVER = "failover";
     public static final String SECONDARY_LOST = "secondary-lost";
@@ -65,7 +66,7 @@ public record Notification(
     }
 
     static Notification ofProblem(
-            String type, OffsetDateTime time, String node, Problem problem, boolean urgent) {
+            String type, OffsetDateTime time, String node, ProblemPayload problem, boolean urgent) {
         String prefix =
                 switch (type) {
                     case RESOLVED -> "Resolved: ";
@@ -95,6 +96,12 @@ public record Notification(
     /** This event at its place in the queue. */
     public Notification numbered(String newId, long position) {
         return copy(newId, position, count);
+    }
+
+    Notification because(String reason) {
+        return new Notification(
+                id, sequence, type, time, node, module, severity, urgent, count, text, reason, log,
+                problem);
     }
 
     Notification withCount(int total) {

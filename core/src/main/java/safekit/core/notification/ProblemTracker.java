@@ -9,6 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import safekit.core.notification.StatusView.Observed;
+import safekit.core.problem.ProblemCode.Trait;
+import safekit.core.problem.ProblemCodec;
+import safekit.core.status.ProblemPayload;
+import safekit.core.status.Verdict;
 
 /**
  * Decides when a problem is reported as opened, still open and resolved. Every node tracks all
@@ -17,7 +21,7 @@ import safekit.core.notification.StatusView.Observed;
 public final class ProblemTracker {
     private static final Duration CRITICAL_GRACE = Duration.ofSeconds(5);
     private static final Duration GRACE = Duration.ofMinutes(1);
-    private static final Duration CRITICAL_PROGRESS_GRACE = Duration.ofMinutes(2);
+
     private static final Duration PROGRESS_GRACE = Duration.ofHours(1);
     private static final Duration REMINDER_INTERVAL = Duration.ofDays(1);
 
@@ -37,7 +41,7 @@ public final class ProblemTracker {
             String key,
             long since,
             String reporter,
-            @Nullable Problem reported,
+            @Nullable ProblemPayload reported,
             boolean urgent,
             long absentSince) {
 
@@ -49,6 +53,7 @@ public final class ProblemTracker {
     public record Step(List<Tracked> tracked, List<Notification> events) {}
 
     private final StatusView status;
+    private final List<Observed> observed;
     private final OffsetDateTime time;
     private final long now;
     private final Set<String> alarmed;
@@ -58,6 +63,7 @@ public final class ProblemTracker {
     private ProblemTracker(
             StatusView status, OffsetDateTime time, Set<String> alarmed, boolean starting) {
         this.status = status;
+        this.observed = status.problems();
         this.time = time;
         this.now = time.toInstant().toEpochMilli();
         this.alarmed = alarmed;
@@ -80,10 +86,10 @@ public final class ProblemTracker {
 
     private Step step(List<Tracked> before) {
         Map<String, Tracked> gone = new LinkedHashMap<>();
-        before.forEach(each -> gone.put(each.key(), each));
+        before.stream().map(this::rekeyed).forEach(each -> gone.put(each.key(), each));
         var tracked = new ArrayList<Tracked>();
         var unsettled = new ArrayList<String>();
-        for (Observed each : status.problems()) {
+        for (Observed each : observed) {
             Tracked known = gone.remove(each.key());
             Tracked next =
                     present(
@@ -92,7 +98,9 @@ public final class ProblemTracker {
                                     : known.absent(0),
                             each);
             tracked.add(next);
-            if (next.reporter().isEmpty() && !each.problem().module().isEmpty()) {
+            if (next.reporter().isEmpty()
+                    && !each.problem().module().isEmpty()
+                    && !each.problem().has(Trait.REQUESTED)) {
                 unsettled.add(each.problem().module());
             }
         }
@@ -109,22 +117,57 @@ public final class ProblemTracker {
     }
 
     /**
+     * Moves a reported problem to its current key if that has changed without news: it is no longer
+     * critical, or an earlier version has stored it without a code.
+     */
+    private Tracked rekeyed(Tracked stored) {
+        ProblemPayload reported = stored.reported();
+        if (reported == null) {
+            return stored;
+        }
+        return observed.stream()
+                .filter(each -> continues(reported, each.problem()))
+                .findFirst()
+                .map(
+                        each ->
+                                new Tracked(
+                                        each.key(),
+                                        stored.since(),
+                                        stored.reporter(),
+                                        each.problem(),
+                                        stored.urgent(),
+                                        0))
+                .orElse(stored);
+    }
+
+    private static boolean continues(ProblemPayload reported, ProblemPayload current) {
+        String id = reported.id();
+        if (id == null) {
+            return ProblemCodec.withoutNumbers(reported.headline())
+                    .equals(ProblemCodec.withoutNumbers(current.headline()));
+        }
+        return id.equals(current.id()) && reported.critical() && !current.critical();
+    }
+
+    /**
      * A node that returns passes through several problems, such as a start and a resync. The end of
      * the first one waits for them, so that one message reports that the pair is back.
      */
     private boolean isOnHold(Tracked gone, List<String> unsettled) {
-        Problem reported = gone.reported();
+        ProblemPayload reported = gone.reported();
         if (reported == null) {
             return false;
         }
-        return (starting && !gone.urgent())
+        return status.persists(reported)
+                || (starting && !gone.urgent())
                 || unsettled.contains(reported.module())
                 || (gone.key().startsWith(StatusView.UNREACHABLE) && !unsettled.isEmpty());
     }
 
     private Tracked present(Tracked known, Observed seen) {
         boolean alarm =
-                !seen.inProgress()
+                !seen.problem().has(Trait.TRANSIENT)
+                        && !seen.problem().has(Trait.REQUESTED)
                         && (alarmed.contains(seen.problem().module())
                                 || (!alarmed.isEmpty()
                                         && seen.key().startsWith(StatusView.UNREACHABLE)));
@@ -145,10 +188,14 @@ public final class ProblemTracker {
     }
 
     private static Duration grace(Observed seen) {
-        if (seen.inProgress()) {
-            return seen.problem().critical() ? CRITICAL_PROGRESS_GRACE : PROGRESS_GRACE;
+        ProblemPayload worst = seen.worst();
+        if (seen.problem().has(Trait.TRANSIENT)) {
+            return seen.problem().critical() ? Verdict.TRANSITION_GRACE : PROGRESS_GRACE;
         }
-        return seen.problem().critical() ? CRITICAL_GRACE : GRACE;
+        if (worst.has(Trait.REQUESTED)) {
+            return worst.critical() ? Verdict.TRANSITION_GRACE : REMINDER_INTERVAL;
+        }
+        return worst.critical() && !worst.has(Trait.TRANSIENT) ? CRITICAL_GRACE : GRACE;
     }
 
     private Tracked report(String type, Tracked known, Observed seen, boolean alarm) {
@@ -156,13 +203,13 @@ public final class ProblemTracker {
             return new Tracked(
                     seen.key(), now, seen.reporter(), known.reported(), known.urgent(), 0);
         }
-        boolean urgent = alarm || seen.problem().critical();
+        boolean urgent = alarm || seen.worst().critical();
         emit(type, seen.problem(), urgent);
         return new Tracked(
                 seen.key(), now, seen.reporter(), seen.problem(), urgent || known.urgent(), 0);
     }
 
-    private void emit(String type, Problem problem, boolean urgent) {
+    private void emit(String type, ProblemPayload problem, boolean urgent) {
         events.add(Notification.ofProblem(type, time, status.report().self(), problem, urgent));
     }
 

@@ -39,7 +39,7 @@ public final class Refusals {
                                 last.node(),
                                 "This target has refused a message, which was skipped; run safekit status and safekit log")
                         .numbered("refused-" + last.id(), last.sequence());
-        versions.add(new Digest(List.of(notice), message.open(), 0));
+        versions.add(new Digest(List.of(notice), message.open()).limitedTo(0));
         return versions;
     }
 

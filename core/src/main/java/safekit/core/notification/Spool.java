@@ -2,6 +2,8 @@ package safekit.core.notification;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import safekit.core.problem.ProblemCode;
+import safekit.core.status.ProblemPayload;
 
 /**
  * The files below SAFEVAR through which safeadmin and safenotif communicate
@@ -44,10 +46,15 @@ public final class Spool {
     /** One file of the queue. */
     public record Events(List<Notification> events) {}
 
-    /** The problems of the cluster, and when safeadmin last confirmed them. */
-    public record Problems(long checkedMillis, List<Problem> problems) {
+    /**
+     * The problems of the cluster, and when safeadmin last confirmed them.
+     *
+     * @param console the URL of this node's web console; null if it has none
+     */
+    public record Problems(
+            long checkedMillis, List<ProblemPayload> problems, @Nullable String console) {
         public boolean wellApartFromNotifications() {
-            return problems.stream().allMatch(DeliveryProblems::includes);
+            return problems.stream().allMatch(each -> each.has(ProblemCode.Trait.DELIVERY));
         }
     }
 

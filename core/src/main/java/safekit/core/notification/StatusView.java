@@ -1,35 +1,40 @@
 package safekit.core.notification;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
+import safekit.core.problem.Language;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.ProblemCode.Trait;
+import safekit.core.problem.Severity;
 import safekit.core.status.Condition;
 import safekit.core.status.Judgement;
-import safekit.core.status.Matter;
 import safekit.core.status.Member;
-import safekit.core.status.StatusReport;
+import safekit.core.status.ProblemPayload;
+import safekit.core.status.Verdict;
 
 /** The problems of a status report, each with an identity and the node that must report it. */
-public record StatusView(StatusReport report) {
-    static final String UNREACHABLE = "unreachable ";
+public record StatusView(Verdict report) {
+    static final String UNREACHABLE = ProblemCode.NODE_UNREACHABLE.name();
 
-    /** Counts, sizes, durations and dates, but not the digits in names and IP addresses. */
-    private static final Pattern VARIABLE =
-            Pattern.compile(
-                    "\\d{4}-\\d\\d-\\d\\d|\\d+:\\d\\d(:\\d\\d)?"
-                            + "|(?<![\\w./:-])\\d+([.,]\\d+)?(?![\\w/-]|[.:]\\d)"
-                            + "( ?%| (ms|s|min|h|d|[kKMGT]i?B|(second|minute|hour|day|byte|file|time)s?)\\b)?");
+    /** On a tie, a module's problem wins, because the node that runs it learns of events first. */
+    private static final Comparator<Problem> WORST =
+            Comparator.comparing(Problem::severity).thenComparing(each -> !each.module().isEmpty());
 
     /**
-     * @param key stays the same while the numbers in the text change
-     * @param inProgress whether it ends by itself, as a start or a resync does
+     * @param key the problem's id and severity
+     * @param worst the most serious problem of the same root cause. All of a group share its
+     *     reporter and its delay, so that one event causes one message
      */
-    public record Observed(String key, Problem problem, String reporter, boolean inProgress) {}
+    public record Observed(
+            String key, ProblemPayload problem, String reporter, ProblemPayload worst) {}
 
     /**
      * A module can have a shorter heartbeat timeout than the cluster. After its failover, the last
@@ -37,21 +42,26 @@ public record StatusView(StatusReport report) {
      *
      * @param peerLost the modules that are ALONE on this node because the heartbeats have ceased
      */
-    public static StatusView of(StatusReport report, Set<String> peerLost) {
+    public static StatusView of(Verdict report, Set<String> peerLost) {
         List<String> alone = peerLost.stream().filter(new StatusView(report)::showsAlone).toList();
         List<Member> members =
                 report.members().stream()
                         .map(
                                 each ->
                                         isOutdated(each, report.self(), alone)
-                                                ? new Member(each.node(), "no heartbeat", List.of())
+                                                ? new Member(
+                                                        each.node(), Member.NO_HEARTBEAT, List.of())
                                                 : each)
                         .toList();
         if (members.equals(report.members())) {
             return new StatusView(report);
         }
-        var others = new ArrayList<>(report.matters());
-        others.removeAll(Judgement.of(report.self(), report.members(), List.of()).matters());
+        var others = new ArrayList<>(report.problems());
+        List<String> derived =
+                Judgement.of(report.self(), report.members(), List.of()).problems().stream()
+                        .map(Problem::id)
+                        .toList();
+        others.removeIf(each -> derived.contains(each.id()));
         return new StatusView(Judgement.of(report.self(), members, others));
     }
 
@@ -93,58 +103,83 @@ public record StatusView(StatusReport report) {
 
     public List<Observed> problems() {
         var found = new LinkedHashMap<String, Observed>();
-        for (Matter matter : report.matters()) {
-            if (matter.level() != Matter.Level.WELL) {
-                Observed observed = observe(matter);
+        for (Problem problem : report.problems()) {
+            if (problem.severity() != Severity.NOTICE) {
+                Observed observed = observe(problem);
                 found.putIfAbsent(observed.key(), observed);
             }
         }
         return List.copyOf(found.values());
     }
 
-    private Observed observe(Matter matter) {
-        boolean inProgress =
-                !matter.steps().isEmpty()
-                        && matter.steps().stream()
-                                .allMatch(step -> step.command().startsWith("safekit wait"));
-        String unreachable = unreachableNode(matter);
-        String text = inProgress ? "in progress" : VARIABLE.matcher(matter.what()).replaceAll("#");
-        String key =
-                unreachable != null
-                        ? UNREACHABLE + unreachable
-                        : matter.level() + " " + matter.module() + " " + text;
-        return new Observed(key, Problem.of(matter), reporter(matter), inProgress);
+    private Observed observe(Problem problem) {
+        Problem worst = Collections.max(report.groupOf(problem), WORST);
+        // The steps of a transition count as one problem, so that a loop of restarts is reported.
+        String id =
+                problem.code().is(Trait.TRANSIENT)
+                        ? "transition/" + problem.module()
+                        : problem.id();
+        return new Observed(
+                id + " " + problem.severity(),
+                ProblemPayload.of(problem, report),
+                reporter(worst),
+                ProblemPayload.of(worst, report));
     }
 
-    private @Nullable String unreachableNode(Matter matter) {
-        for (Member member : report.members()) {
-            if (member.isSilent()
-                    && matter.module().isEmpty()
-                    && matter.steps().stream()
-                            .anyMatch(step -> step.node().equals(member.node()))) {
-                return member.node();
-            }
+    /**
+     * Whether the problem still exists, acknowledged or with another severity, or its module is
+     * down.
+     */
+    boolean persists(ProblemPayload earlier) {
+        return report.problems().stream()
+                .anyMatch(
+                        each ->
+                                each.id().equals(earlier.id())
+                                        || (each.severity() == Severity.CRITICAL
+                                                && each.module().equals(earlier.module())));
+    }
+
+    /** Names the failure or the command on the former primary that has led to a failover. */
+    public Notification explain(Notification event) {
+        if (!event.type().equals(Notification.FAILOVER)) {
+            return event;
         }
-        return null;
+        List<Problem> ofPeer =
+                report.problems().stream()
+                        .filter(
+                                each ->
+                                        each.module().equals(event.module())
+                                                && !each.node().equals(event.node()))
+                        .toList();
+        Set<ProblemCode> stops = Set.of(ProblemCode.STOPPED, ProblemCode.STOPPED_ON_REQUEST);
+        return Stream.concat(
+                        ofPeer.stream()
+                                .filter(each -> each.code().is(Trait.CAUSE))
+                                .map(each -> each.what() + "."),
+                        ofPeer.stream()
+                                .filter(each -> stops.contains(each.code()))
+                                .map(each -> each.title(Language.ENGLISH) + ". " + each.cause()))
+                .findFirst()
+                .map(event::because)
+                .orElse(event);
     }
 
     /**
      * The node that runs the application, else the one that has found the problem, else the first
      * reachable one. A node that cannot send relies on another.
      */
-    private String reporter(Matter matter) {
+    private String reporter(Problem problem) {
         var candidates = new ArrayList<String>();
-        for (StatusReport.Line line : report.modules()) {
-            if (line.module().equals(matter.module())) {
+        for (Verdict.Line line : report.modules()) {
+            if (line.module().equals(problem.module())) {
                 candidates.addAll(line.serving());
             }
         }
         List<String> reachable = reachable();
         for (Member member : report.members()) {
             if (member.problems().stream()
-                    .anyMatch(
-                            each -> each.reportedBy(member.node()).what().equals(matter.what()))) {
-                if (DeliveryProblems.includes(Problem.of(matter))) {
+                    .anyMatch(each -> each.reportedBy(member.node()).id().equals(problem.id()))) {
+                if (DeliveryProblems.includes(problem)) {
                     reachable.stream()
                             .filter(node -> !node.equals(member.node()))
                             .forEach(candidates::add);
@@ -163,6 +198,6 @@ public record StatusView(StatusReport report) {
         return report.members().stream()
                 .filter(member -> member.node().equals(node))
                 .flatMap(member -> member.problems().stream())
-                .noneMatch(each -> DeliveryProblems.includes(Problem.of(each.matter())));
+                .noneMatch(DeliveryProblems::includes);
     }
 }

@@ -1,34 +1,18 @@
 package safekit.core.status;
 
+import static safekit.core.problem.Text.phrase;
+
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Severity;
+import safekit.core.problem.Text;
 
 /** Explains why a module does not do its part on a node, and what to type there. */
 final class Absence {
-    private static final String FAILOVER_OFF = "failover_off";
-
-    /** The failover rules of SafeKit in words. A user's own rules appear by their labels. */
-    private static final Map<String, String> RULES =
-            Map.of(
-                    FAILOVER_OFF,
-                    "failover is off (safekit failover off), so it becomes primary only on command",
-                    "splitbrain_failure",
-                    "its witness does not answer, so this node may be the isolated one",
-                    "degraded_server",
-                    "the other node is primary without replication",
-                    "rfs_nosync_wait",
-                    "after swap nosync, it resyncs only when you run safekit second",
-                    "rfs_syncat_wait",
-                    "its resync is scheduled for a later time (syncat)",
-                    "rfs_notuptodate_server",
-                    "the other node may have newer data",
-                    DiskProblems.RULE,
-                    "its disk is not responding",
-                    StaleState.KILLED,
-                    "its process was killed and has not exited yet");
 
     private Absence() {}
 
@@ -42,107 +26,112 @@ final class Absence {
                 || condition.rule().equals(StaleState.KILLED);
     }
 
-    static Matter of(Judgement.Seen seen, String node, Condition condition, Matter.Level level) {
+    static Problem of(Judgement.Seen seen, String node, Condition condition, Severity severity) {
+        return describe(seen, node, condition).with(severity);
+    }
+
+    private static Problem describe(Judgement.Seen seen, String node, Condition condition) {
         if (condition.is(ModuleState.STOP)) {
-            return stopped(seen, node, condition, level);
+            return stopped(seen, node, condition);
         }
         if (condition.hasObstacle()) {
-            return seen.matter(
-                    level,
-                    "%s cannot start the application".formatted(node),
-                    capital(sentence(condition.why())) + " It retries every few seconds.",
-                    seen.step(node, "log"));
+            return ProblemCode.START_BLOCKED
+                    .on(node)
+                    .with("reason", capital(sentence(condition.why())))
+                    .fixedBy(seen.fix(node, "log"));
         }
         if (ProtectionWait.applies(condition)) {
-            return new ProtectionWait(seen, node, condition, level).describe("");
+            return new ProtectionWait(seen, node, condition).describe();
         }
         if (explainsItself(condition)) {
-            return seen.matter(
-                    level, "%s is waiting".formatted(node), waitsFor(seen, node, condition));
+            return waiting(seen, node, condition).fixedBy();
         }
         if (condition.state().substate() == Substate.Transient) {
-            return seen.matter(
-                    level,
-                    "%s is changing its state: %s".formatted(node, condition.shown()),
-                    "It is running its scripts or contacting the other node.",
-                    seen.step(node, "waitstart"));
+            return ProblemCode.CHANGING_STATE
+                    .on(node)
+                    .with("state", condition.shown())
+                    .fixedBy(seen.fix(node, "waitstart"));
         }
-        return seen.matter(
-                level,
-                "%s is waiting".formatted(node),
-                waitsFor(seen, node, condition),
-                seen.step(node, "why"));
+        return waiting(seen, node, condition);
     }
 
-    private static Matter stopped(
-            Judgement.Seen seen, String node, Condition condition, Matter.Level level) {
-        return switch (condition.end()) {
-            case NEVER_RAN ->
-                    seen.matter(
-                            level,
-                            "it has never been started on %s".formatted(node),
-                            "The module is configured there and ready to start.",
-                            seen.step(node, "start"));
-            case ORDERED ->
-                    seen.matter(
-                            level,
-                            "it is stopped on %s".formatted(node),
-                            stopCause(condition).orElse("An administrator stopped it."),
-                            seen.step(node, "start"));
-            default ->
-                    seen.matter(
-                            level,
-                            "it is stopped on %s".formatted(node),
-                            stopCause(condition)
-                                    .orElse(
-                                            condition.why().isEmpty()
-                                                    ? "It stopped unexpectedly. Its log has the reason."
-                                                    : "It stopped unexpectedly: "
-                                                            + sentence(condition.why())),
-                            seen.step(node, "log"),
-                            seen.step(node, "start"));
-        };
+    private static Problem stopped(Judgement.Seen seen, String node, Condition condition) {
+        Fix start = seen.fix(node, "start");
+        if (isRequested(condition)) {
+            boolean isNew = condition.end() == Condition.End.NEVER_RAN;
+            return (isNew ? ProblemCode.NEVER_STARTED : ProblemCode.STOPPED_ON_REQUEST)
+                    .on(node)
+                    .fixedBy(start);
+        }
+        return ProblemCode.STOPPED
+                .on(node)
+                .with("reason", stopReason(seen, node, condition))
+                .fixedBy(
+                        isMeant(condition.end())
+                                ? List.of(start)
+                                : List.of(seen.fix(node, "log"), start));
     }
 
-    /** The cause of a stop that {@link Condition#end} alone would describe wrongly. */
-    static Optional<String> stopCause(Condition condition) {
+    /** Whether an administrator has stopped this very module, or has not started it yet. */
+    static boolean isRequested(Condition condition) {
+        return condition.end() == Condition.End.NEVER_RAN
+                || (condition.end() == Condition.End.ORDERED
+                        && condition.rule().isEmpty()
+                        && condition.why().isEmpty());
+    }
+
+    /** A sentence about why a module is stopped. */
+    static Text stopReason(Judgement.Seen seen, String node, Condition condition) {
+        String why = sentence(condition.why());
         if (condition.rule().equals(Condition.START_REFUSED)) {
-            return Optional.of(
-                    "Its automatic start was refused and is retried: " + sentence(condition.why()));
+            return phrase("stop.refused", why);
         }
         if (condition.rule().equals(Condition.SHUTDOWN)) {
-            return Optional.of(
-                    "It was stopped by a shutdown: a reboot, a restart or upgrade of safeadmin, or safekit shutdown.");
+            return phrase("stop.shutdown");
         }
-        // The module is not meant to run, but its last run did not end with a stop command.
-        boolean unordered = condition.end() == Condition.End.ORDERED && !condition.why().isEmpty();
-        return unordered
-                ? Optional.of("It stopped: " + sentence(condition.why()))
-                : Optional.empty();
+        if (condition.end() == Condition.End.NEVER_RAN) {
+            return phrase("stop.neverStarted");
+        }
+        if (condition.end() == Condition.End.ORDERED) {
+            // With a reason, the module is not meant to run, but no command ended its last run.
+            return condition.why().isEmpty()
+                    ? phrase("stop.requested")
+                    : phrase("stop.logged", why);
+        }
+        if (seen.failed().contains(node)) {
+            return phrase("stop.failure");
+        }
+        return condition.why().isEmpty()
+                ? phrase("stop.unexplained")
+                : phrase("stop.unexpected", why);
     }
 
-    /** A sentence about what a module in WAIT NotReady waits for. */
-    static String waitsFor(Judgement.Seen seen, String node, Condition condition) {
-        String rule = condition.rule();
-        if (rule.equals(FAILOVER_OFF) && seen.failoverOff().containsKey(node)) {
-            return "It does not take over, because %s.".formatted(seen.failoverOff().get(node));
-        }
-        return rule.isEmpty()
-                ? "Its log shows what it is waiting for."
-                : RULES.containsKey(rule)
-                        ? capital(RULES.getOrDefault(rule, "")) + "."
-                        : "The failover rule %s keeps it waiting.".formatted(rule);
+    /** A module in WAIT NotReady. A user's own failover rules appear by their labels. */
+    static Problem waiting(Judgement.Seen seen, String node, Condition condition) {
+        Text suspended = seen.failoverOff().get(node);
+        Text reason =
+                switch (condition.rule()) {
+                    case "" -> phrase("wait.unknown");
+                    case "failover_off" ->
+                            suspended == null
+                                    ? phrase("wait.failoverOff")
+                                    : phrase("wait.suspended", suspended);
+                    case "splitbrain_failure" -> phrase("wait.witness");
+                    case "degraded_server" -> phrase("wait.degraded");
+                    case "rfs_nosync_wait" -> phrase("wait.nosync");
+                    case "rfs_syncat_wait" -> phrase("wait.syncat");
+                    case "rfs_notuptodate_server" -> phrase("wait.oldData");
+                    case DiskProblems.RULE -> phrase("wait.disk");
+                    case StaleState.KILLED -> phrase("wait.killed");
+                    default -> phrase("wait.rule", condition.rule());
+                };
+        return ProblemCode.WAITING.on(node).with("reason", reason).fixedBy(seen.fix(node, "why"));
     }
 
     /** Reports nodes of an older version: they say that they have the module, but not its state. */
-    static void mute(Judgement.Seen seen, List<Matter> found) {
+    static void mute(Judgement.Seen seen, List<Problem> found) {
         for (String node : seen.mute()) {
-            found.add(
-                    seen.matter(
-                            Matter.Level.ATTENTION,
-                            "%s does not report the state of the module".formatted(node),
-                            "It runs an older version of SafeKit, or has just started.",
-                            seen.step(node, "state")));
+            found.add(ProblemCode.STATE_UNKNOWN.on(node).fixedBy(seen.fix(node, "state")));
         }
     }
 

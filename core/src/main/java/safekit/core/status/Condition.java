@@ -15,7 +15,7 @@ import safekit.core.generation.Tuple;
  *
  * @param copy how good the data in its replicated directories is
  * @param percent the progress of a resync, or -1. The primary measures and sends it; a {@link
- *     StatusReport} has it in the condition of the secondary
+ *     Verdict} has it in the condition of the secondary
  * @param rule the failover rule that holds the module in WAIT; for a stopped module, a label for
  *     the cause of the stop; or an empty text
  * @param end how a stopped module came to its end

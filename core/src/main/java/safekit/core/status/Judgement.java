@@ -1,21 +1,29 @@
 package safekit.core.status;
 
+import static safekit.core.problem.Text.phrase;
+
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.service.Mode;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Impact;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Severity;
+import safekit.core.problem.Suspension;
+import safekit.core.problem.Text;
 
 /** Judges what all nodes tell: who serves, whether the data is safe, and what is wrong. */
 public final class Judgement {
     private final String self;
     private final List<Member> members;
-    private final List<StatusReport.Line> lines = new ArrayList<>();
-    private final List<Matter> matters = new ArrayList<>();
+    private final List<Verdict.Line> lines = new ArrayList<>();
+    private final List<Problem> problems = new ArrayList<>();
 
     private Judgement(String self, List<Member> members) {
         this.self = self;
@@ -30,6 +38,7 @@ public final class Judgement {
      * @param mute the nodes of an older version, which tell no condition
      * @param lacking the nodes that are heard and do not have the module
      * @param failoverOff for each node that does not take over at present, the reason
+     * @param failed the nodes that report a failure of the application
      */
     record Seen(
             String module,
@@ -38,52 +47,49 @@ public final class Judgement {
             List<String> silent,
             List<String> mute,
             List<String> lacking,
-            Map<String, String> failoverOff) {
+            Map<String, Text> failoverOff,
+            List<String> failed) {
 
         boolean isComplete() {
             return silent.isEmpty() && mute.isEmpty();
         }
 
         /** A command for this module. */
-        Matter.Step step(String node, String verb) {
-            return new Matter.Step(node, command(verb));
+        Fix fix(String node, String verb) {
+            return Fix.on(node, "safekit " + verb + " -m " + module);
         }
 
-        String command(String verb) {
-            return "safekit " + verb + " -m " + module;
-        }
-
-        Matter matter(Matter.Level level, String what, String cause, Matter.Step... steps) {
-            return new Matter(level, module, what, cause, List.of(steps));
+        /** The unreachable node that is the mirror's other node; empty if that is not clear. */
+        String lostPeer() {
+            return silent.size() == 1 && conditions.size() == 1 ? silent.getFirst() : "";
         }
     }
 
     /** The judgement of one module. */
-    record Verdict(StatusReport.Line line, List<Matter> matters) {}
+    record ModuleVerdict(Verdict.Line line, List<Problem> problems) {}
 
     /**
-     * The report, with the worst matters first.
+     * The verdict on the whole cluster. Every presentation of its state derives from this.
      *
      * @param self this node
      * @param members all nodes in the order of the cluster
      * @param others what else is known to be wrong, such as configurations that differ
      */
-    public static StatusReport of(String self, List<Member> members, Collection<Matter> others) {
+    public static Verdict of(String self, List<Member> members, Collection<Problem> others) {
         var judgement = new Judgement(self, ResyncPercent.atSecondaries(members));
         judgement.nodes();
         judgement.reportedProblems();
         judgement.modules();
-        judgement.matters.addAll(others);
-        return new StatusReport(
-                self, judgement.members, judgement.lines, worstFirst(judgement.matters));
+        judgement.problems.addAll(others);
+        return Verdict.of(self, judgement.members, judgement.lines, judgement.problems);
     }
 
     /**
      * The part of a report that concerns one module: its own line and problems, and the general
      * problems of the nodes that have the module or, being unreachable, might run it.
      */
-    public static StatusReport limitedTo(String module, StatusReport all) {
-        List<StatusReport.Line> lines =
+    public static Verdict limitedTo(String module, Verdict all) {
+        List<Verdict.Line> lines =
                 all.modules().stream().filter(line -> line.module().equals(module)).toList();
         // A mirror has two nodes, so no other node matters when both are reachable.
         boolean wholePair =
@@ -96,15 +102,16 @@ public final class Judgement {
         var judgement = new Judgement(all.self(), involved);
         judgement.nodes();
         judgement.reportedProblems();
-        judgement.matters.removeIf(each -> !each.module().isEmpty());
-        all.matters().stream()
-                .filter(each -> each.module().equals(module))
-                .forEach(judgement.matters::add);
-        return new StatusReport(all.self(), all.members(), lines, worstFirst(judgement.matters));
-    }
-
-    private static List<Matter> worstFirst(List<Matter> matters) {
-        return matters.stream().sorted(Comparator.comparing(Matter::level).reversed()).toList();
+        List<String> general =
+                judgement.problems.stream()
+                        .filter(each -> each.module().isEmpty())
+                        .map(Problem::id)
+                        .toList();
+        List<Problem> relevant =
+                all.problems().stream()
+                        .filter(each -> each.module().equals(module) || general.contains(each.id()))
+                        .toList();
+        return new Verdict(all.self(), all.members(), lines, relevant);
     }
 
     /**
@@ -112,45 +119,32 @@ public final class Judgement {
      *
      * @param edited whether somebody has written a cluster.xml that is not applied
      */
-    public static StatusReport withoutCluster(boolean edited) {
-        String invite = "safekit cluster invite";
-        List<Matter.Step> steps =
+    public static Verdict withoutCluster(boolean edited) {
+        Fix invite = Fix.run("safekit cluster invite");
+        return Verdict.withoutCluster(
                 edited
-                        ? List.of(new Matter.Step("", "safekit cluster config"))
-                        : List.of(
-                                new Matter.Step(
-                                        "For a new cluster, on the other server", "", invite),
-                                new Matter.Step("Then here", "", "safekit init"),
-                                new Matter.Step(
-                                        "To join an existing cluster or replace one of its nodes, here",
-                                        "",
-                                        invite));
-        String cause =
-                edited
-                        ? "It has a cluster.xml that is not applied."
-                        : "safekit init asks a few questions and sets up a cluster and its first module.";
-        var configure =
-                new Matter(
-                        Matter.Level.ATTENTION,
-                        "",
-                        "No cluster is configured on this node",
-                        cause,
-                        steps);
-        return new StatusReport("", List.of(), List.of(), List.of(configure));
+                        ? ProblemCode.CLUSTER_NOT_APPLIED
+                                .problem()
+                                .fixedBy(Fix.run("safekit cluster config"))
+                        : ProblemCode.NO_CLUSTER
+                                .problem()
+                                .fixedBy(
+                                        invite.when("when.newCluster"),
+                                        Fix.run("safekit init").when("when.thenHere"),
+                                        invite.when("when.join")));
     }
 
     private void nodes() {
         for (Member member : members) {
             if (member.isSilent()) {
                 String reason = member.silence();
-                String detail = reason.equals(Member.NO_HEARTBEAT) ? "" : ": " + reason;
-                matters.add(
-                        new Matter(
-                                Matter.Level.ATTENTION,
-                                "",
-                                member.node() + " is unreachable" + detail,
-                                "Check that it is powered on, that its network is up and that safeadmin is running.",
-                                List.of(new Matter.Step(member.node(), "safekit status"))));
+                Text detail =
+                        reason.equals(Member.NO_HEARTBEAT) ? Text.EMPTY : phrase("detail", reason);
+                problems.add(
+                        ProblemCode.NODE_UNREACHABLE
+                                .on(member.node())
+                                .with("detail", detail)
+                                .fixedBy(Fix.on(member.node(), "safekit status")));
             }
         }
     }
@@ -162,65 +156,56 @@ public final class Judgement {
         }
         boolean heard = members.stream().anyMatch(each -> each.node().equals(self));
         if (all.isEmpty() && heard) {
-            matters.add(
-                    new Matter(
-                            Matter.Level.ATTENTION,
-                            "",
-                            "No module is configured",
-                            "A module is an application that SafeKit runs. This command asks a few"
-                                    + " questions and creates one on its nodes.",
-                            List.of(new Matter.Step("", "safekit init"))));
+            problems.add(ProblemCode.NO_MODULE.problem().fixedBy(Fix.run("safekit init")));
         }
         all.forEach(
                 (module, mode) -> {
                     Seen seen = seen(module, mode);
-                    Verdict verdict =
+                    ModuleVerdict verdict =
                             mode == Mode.MIRROR ? new MirrorJudge(seen).judge() : farm(seen);
                     verdict = MissingData.correct(verdict, members);
                     lines.add(corrected(verdict.line()));
-                    matters.addAll(verdict.matters());
+                    verdict.problems().forEach(each -> problems.add(each.in(module)));
                 });
     }
 
-    /** Adds what the nodes report themselves; of identical reports, this node's own is kept. */
+    /**
+     * Adds what the nodes report themselves; of identical reports, this node's own is kept. They
+     * are compared by their wording, because an older node reports the same problem without its
+     * code.
+     */
     private void reportedProblems() {
-        var distinct = new LinkedHashMap<List<String>, Matter>();
+        var distinct = new LinkedHashMap<List<String>, Problem>();
         for (Member member : members) {
-            for (ReportedProblem problem : member.problems()) {
-                Matter matter = problem.reportedBy(member.node());
+            for (Problem each : member.problems()) {
+                Problem problem = each.reportedBy(member.node());
                 distinct.merge(
-                        List.of(matter.module(), matter.what(), matter.cause()),
-                        matter,
+                        List.of(problem.module(), problem.what(), problem.cause()),
+                        problem,
                         (first, next) -> member.node().equals(self) ? next : first);
             }
         }
-        matters.addAll(distinct.values());
+        problems.addAll(distinct.values());
     }
 
     /** Corrects what the states of a module suggest by the problems that its nodes report. */
-    private StatusReport.Line corrected(StatusReport.Line line) {
+    private Verdict.Line corrected(Verdict.Line line) {
         var serving = new ArrayList<>(line.serving());
         boolean interrupted = false;
         for (Member member : members) {
-            if (member.reports(line.module(), ReportedProblem.Impact.NOT_SERVING)) {
+            if (member.reports(line.module(), Impact.NOT_SERVING)) {
                 serving.remove(member.node());
             }
-            interrupted |= member.reports(line.module(), ReportedProblem.Impact.NOT_REPLICATED);
+            interrupted |= member.reports(line.module(), Impact.NOT_REPLICATED);
         }
         if (line.mode() != Mode.MIRROR
                 && serving.isEmpty()
                 && !line.serving().isEmpty()
                 && line.known()) {
-            matters.add(
-                    new Matter(
-                            Matter.Level.DOWN,
-                            line.module(),
-                            "the application is not running on any node",
-                            "",
-                            List.of()));
+            problems.add(ProblemCode.APPLICATION_DOWN.problem().in(line.module()));
         }
         String data = interrupted && line.safe() ? "not safe" : line.data();
-        return new StatusReport.Line(
+        return new Verdict.Line(
                 line.module(),
                 line.mode(),
                 serving,
@@ -235,7 +220,7 @@ public final class Judgement {
         var conditions = new LinkedHashMap<String, Condition>();
         var silent = new ArrayList<String>();
         var mute = new ArrayList<String>();
-        var failoverOff = new TreeMap<String, String>();
+        var failoverOff = new TreeMap<String, Text>();
         for (Member member : members) {
             member.whyFailoverIsOff(module).ifPresent(why -> failoverOff.put(member.node(), why));
             if (member.isSilent()) {
@@ -264,7 +249,12 @@ public final class Judgement {
                 lacking.remove(protection.arbiter());
             }
         }
-        return new Seen(module, mode, conditions, silent, mute, lacking, failoverOff);
+        List<String> failed =
+                members.stream()
+                        .filter(each -> each.reportsFailure(module))
+                        .map(Member::node)
+                        .toList();
+        return new Seen(module, mode, conditions, silent, mute, lacking, failoverOff, failed);
     }
 
     /** A drained node reports that itself, with the command that starts its modules again. */
@@ -272,14 +262,14 @@ public final class Judgement {
         return members.stream()
                 .filter(member -> member.node().equals(node))
                 .flatMap(member -> member.problems().stream())
-                .map(ReportedProblem::suspension)
+                .map(Problem::suspension)
                 .anyMatch(off -> off != null && off.kind().equals(Suspension.DRAIN));
     }
 
     /** Judges a farm or a light module. It is the same on each node and has no data. */
-    private Verdict farm(Seen seen) {
+    private ModuleVerdict farm(Seen seen) {
         var serving = new ArrayList<String>();
-        var found = new ArrayList<Matter>();
+        var found = new ArrayList<Problem>();
         seen.conditions()
                 .forEach(
                         (node, condition) -> {
@@ -303,12 +293,12 @@ public final class Judgement {
                                                 seen,
                                                 node,
                                                 condition,
-                                                down ? Matter.Level.DOWN : Matter.Level.ATTENTION));
+                                                down ? Severity.CRITICAL : Severity.WARNING));
                             }
                         });
         Absence.mute(seen, found);
         var line =
-                new StatusReport.Line(
+                new Verdict.Line(
                         seen.module(),
                         seen.mode(),
                         serving,
@@ -317,6 +307,6 @@ public final class Judgement {
                         true,
                         null,
                         null);
-        return new Verdict(line, found);
+        return new ModuleVerdict(line, found);
     }
 }

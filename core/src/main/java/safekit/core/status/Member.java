@@ -5,6 +5,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.service.Mode;
+import safekit.core.problem.Impact;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Text;
 
 /**
  * What is known of one node of the cluster.
@@ -14,10 +18,7 @@ import safekit.core.config.module.service.Mode;
  * @param problems what the node has found to be wrong
  */
 public record Member(
-        String node,
-        String silence,
-        List<ConfiguredModule> modules,
-        List<ReportedProblem> problems) {
+        String node, String silence, List<ConfiguredModule> modules, List<Problem> problems) {
     /** The {@link #silence} of a node of which nothing more is known. Scripts may match it. */
     public static final String NO_HEARTBEAT = "nothing is heard of it";
 
@@ -44,16 +45,28 @@ public record Member(
     public record ConfiguredModule(String module, Mode mode, @Nullable Condition condition) {}
 
     /** Whether the node reports a problem of this module with this impact. */
-    boolean reports(String module, ReportedProblem.Impact impact) {
+    boolean reports(String module, Impact impact) {
         return problems.stream()
-                .anyMatch(each -> each.impact() == impact && each.matter().module().equals(module));
+                .anyMatch(each -> each.impact() == impact && each.module().equals(module));
+    }
+
+    /**
+     * Whether the node reports a failed script, checker or process that has stopped this module.
+     */
+    boolean reportsFailure(String module) {
+        return problems.stream()
+                .anyMatch(
+                        each ->
+                                each.code().is(ProblemCode.Trait.CAUSE)
+                                        && each.impact() == Impact.NONE
+                                        && each.module().equals(module));
     }
 
     /** What an administrator has done that keeps this node from taking the module over. */
-    Optional<String> whyFailoverIsOff(String module) {
+    Optional<Text> whyFailoverIsOff(String module) {
         return problems.stream()
-                .filter(each -> each.matter().module().equals(module))
-                .map(ReportedProblem::suspension)
+                .filter(each -> each.module().equals(module))
+                .map(Problem::suspension)
                 .filter(Objects::nonNull)
                 .flatMap(each -> each.whyFailoverIsOff().stream())
                 .findFirst();

@@ -3,6 +3,7 @@ package safekit.core.status;
 import java.util.ArrayList;
 import java.util.List;
 import safekit.core.config.module.service.Mode;
+import safekit.core.problem.ProblemCodec;
 
 /** A {@link Member} as lines of text, for another node (docs/protocol/orders.md). */
 public final class MemberText {
@@ -18,7 +19,7 @@ public final class MemberText {
             String words = condition == null ? "" : condition.print();
             lines.add(MODULE + module.module() + " " + module.mode().word() + " " + words);
         }
-        member.problems().forEach(problem -> lines.add(PROBLEM + problem.print()));
+        member.problems().forEach(problem -> lines.add(PROBLEM + ProblemCodec.print(problem)));
         return lines;
     }
 
@@ -34,7 +35,7 @@ public final class MemberText {
                 }
             }
         }
-        return new Member(node, "", modules, ReportedProblem.parseAll(after(PROBLEM, lines)));
+        return new Member(node, "", modules, ProblemCodec.parseAll(after(PROBLEM, lines)));
     }
 
     private static List<String> after(String prefix, List<String> lines) {

@@ -1,14 +1,18 @@
 package safekit.core.status;
 
+import static safekit.core.problem.Text.phrase;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Severity;
+import safekit.core.problem.Text;
 import safekit.core.status.Condition.Copy;
-import safekit.core.status.Condition.End;
-import safekit.core.status.Matter.Level;
-import safekit.core.status.Matter.Step;
 
 /** Judges one mirror module. */
 final class MirrorJudge {
@@ -18,7 +22,7 @@ final class MirrorJudge {
     private final Judgement.Seen seen;
     private final List<String> serving;
     private final boolean replicated;
-    private final List<Matter> matters = new ArrayList<>();
+    private final List<Problem> problems = new ArrayList<>();
 
     MirrorJudge(Judgement.Seen seen) {
         this.seen = seen;
@@ -37,12 +41,12 @@ final class MirrorJudge {
                 .toList();
     }
 
-    Judgement.Verdict judge() {
+    Judgement.ModuleVerdict judge() {
         boolean safe = false;
         String data;
         if (serving.size() > 1) {
             data = "two versions";
-            matters.add(bothServe());
+            problems.add(bothServe());
         } else if (serving.size() == 1) {
             safe = served(serving.getFirst());
             data = safe ? safeData(serving.getFirst()) : copying(serving.getFirst());
@@ -50,13 +54,13 @@ final class MirrorJudge {
             data = nobodyServes();
             safe = data.endsWith(SAFE);
         }
-        Absence.mute(seen, matters);
+        Absence.mute(seen, problems);
         var protection = new ProtectionJudge(seen.module(), seen.conditions());
         if (nodes(ProtectionWait::applies).isEmpty()) {
-            matters.addAll(protection.problems());
+            problems.addAll(protection.problems());
         }
         var line =
-                new StatusReport.Line(
+                new Verdict.Line(
                         seen.module(),
                         seen.mode(),
                         serving,
@@ -65,7 +69,7 @@ final class MirrorJudge {
                         safe || !replicated,
                         serving.size() == 1 ? condition(serving.getFirst()).commit() : null,
                         protection.summary());
-        return new Judgement.Verdict(line, matters);
+        return new Judgement.ModuleVerdict(line, problems);
     }
 
     /** With {@code commit="sync"}, the secondary may lack changes that were not synced. */
@@ -74,14 +78,13 @@ final class MirrorJudge {
         return commit != null && commit.isSync() ? "synced data " + SAFE : SAFE;
     }
 
-    private Matter bothServe() {
-        return seen.matter(
-                Level.DOWN,
-                "split brain: %s are both primary".formatted(String.join(" and ", serving)),
-                "Their heartbeats do not get through. Repair the networks between them. One node"
-                        + " then steps down automatically, and its changes are saved in a quarantine.",
-                seen.step(serving.getFirst(), "state -v"),
-                new Step("Afterwards", "", seen.command("quarantine list")));
+    private Problem bothServe() {
+        return ProblemCode.SPLIT_BRAIN
+                .problem()
+                .with("nodes", Text.and(serving))
+                .fixedBy(
+                        seen.fix(serving.getFirst(), "state -v"),
+                        seen.fix("", "quarantine list").when("when.afterwards"));
     }
 
     /** Judges a mirror that one node serves. Returns true when the other node has the same data. */
@@ -95,85 +98,74 @@ final class MirrorJudge {
             if (condition.is(ModuleState.SECOND) && condition.isReady()) {
                 safe = there.is(ModuleState.PRIM);
                 if (!safe) {
-                    matters.add(unconfirmed(server, other));
+                    problems.add(unconfirmed(server, other));
                 }
             } else if (condition.is(ModuleState.SECOND)) {
-                matters.add(copied(other, condition));
+                problems.add(copied(other, condition));
             } else if (condition.rule().equals("degraded_server")) {
-                matters.add(degraded(server));
+                problems.add(degraded(server));
             } else if (!Absence.explainsItself(condition)) {
-                matters.add(Absence.of(seen, other, condition, Level.ATTENTION));
+                problems.add(Absence.of(seen, other, condition, Severity.WARNING));
             }
         }
         if (!there.isReady()) {
-            matters.add(Absence.of(seen, server, there, Level.ATTENTION));
+            problems.add(Absence.of(seen, server, there, Severity.WARNING));
         }
         if (others.isEmpty() && seen.mute().isEmpty()) {
             safe = there.is(ModuleState.PRIM) && there.isReady();
             if (!safe) {
-                matters.add(alone(server));
+                problems.add(alone(server));
             }
         }
         return safe;
     }
 
     /** The two nodes report states that do not fit together, so one report is out of date. */
-    private Matter unconfirmed(String server, String secondary) {
-        return seen.matter(
-                Level.ATTENTION,
-                "%s does not report %s as its secondary".formatted(server, secondary),
-                "A resync is just ending, or the primary has just dropped the secondary.",
-                seen.step(server, "waitstate PRIM"));
+    private Problem unconfirmed(String server, String secondary) {
+        return ProblemCode.PAIR_UNCONFIRMED
+                .on(server)
+                .about(secondary)
+                .fixedBy(seen.fix(server, "waitstate PRIM"));
     }
 
-    private Matter copied(String node, Condition condition) {
-        return seen.matter(
-                Level.ATTENTION,
-                "%s is resyncing%s"
-                        .formatted(
-                                node,
-                                condition.percent() < 0 ? "" : ": " + condition.percent() + " %"),
-                "It is copying the missing data, and cannot take over until that is complete.",
-                seen.step(node, "waitstate SECOND"));
+    private Problem copied(String node, Condition condition) {
+        return ProblemCode.RESYNCING
+                .on(node)
+                .with(
+                        "progress",
+                        condition.percent() < 0
+                                ? Text.EMPTY
+                                : phrase("percent", condition.percent()))
+                .fixedBy(seen.fix(node, "waitstate SECOND"));
     }
 
-    private Matter degraded(String server) {
-        return seen.matter(
-                Level.ATTENTION,
-                "%s is primary without replication".formatted(server),
-                "Replication has failed there, and the log has the reason. A stop and a start"
-                        + " restore it, but interrupt the application.",
-                seen.step(server, "log"),
-                new Step("When an interruption is acceptable", server, seen.command("stop")),
-                seen.step(server, "start"));
+    private Problem degraded(String server) {
+        return ProblemCode.DEGRADED
+                .on(server)
+                .fixedBy(
+                        seen.fix(server, "log"),
+                        seen.fix(server, "stop").when("when.interruption"),
+                        seen.fix(server, "start"));
     }
 
-    private Matter alone(String server) {
+    private Problem alone(String server) {
         if (!seen.silent().isEmpty()) {
-            return seen.matter(
-                    Level.ATTENTION,
-                    "only %s has the newest data".formatted(server),
-                    "%s is unreachable. It resyncs automatically when it is back and runs the module."
-                            .formatted(String.join(", ", seen.silent())),
-                    seen.step(server, "state -v"));
+            return ProblemCode.SINGLE_COPY
+                    .on(server)
+                    .about(seen.lostPeer())
+                    .with("peer", Text.join(", ", seen.silent()))
+                    .fixedBy(seen.fix(server, "state -v"));
         }
-        var steps = new ArrayList<Step>();
+        var steps = new ArrayList<Fix>();
         for (String other : seen.lacking()) {
-            String when = seen.lacking().size() > 1 ? "If its other node is " + other : "";
-            steps.add(
-                    new Step(
-                            when,
+            Fix export =
+                    Fix.on(
                             server,
-                            "safekit -H %s,%s -E %s".formatted(server, other, seen.module())));
-            steps.add(seen.step(other, "second"));
+                            "safekit -H %s,%s -E %s".formatted(server, other, seen.module()));
+            steps.add(seen.lacking().size() > 1 ? export.when("when.peerIs", other) : export);
+            steps.add(seen.fix(other, "second"));
         }
-        return new Matter(
-                Level.ATTENTION,
-                seen.module(),
-                "it is configured on %s only".formatted(server),
-                "A mirror needs two nodes. Install the application on the other one and create the"
-                        + " replicated directories there, then copy the module to it and start it.",
-                steps);
+        return ProblemCode.SECOND_NODE_MISSING.on(server).fixedBy(steps);
     }
 
     private String copying(String server) {
@@ -191,29 +183,27 @@ final class MirrorJudge {
         if (!blocked.isEmpty()) {
             // That node keeps its role, so a secondary is not about to take over.
             blocked.forEach(
-                    node -> matters.add(Absence.of(seen, node, condition(node), Level.DOWN)));
+                    node ->
+                            problems.add(
+                                    Absence.of(seen, node, condition(node), Severity.CRITICAL)));
             return "on " + blocked.getFirst();
         }
         List<String> seconds = nodes(each -> each.is(ModuleState.SECOND));
         if (!seconds.isEmpty() && !(seen.silent().isEmpty() && seen.mute().isEmpty())) {
-            matters.add(
-                    seen.matter(
-                            Level.ATTENTION,
-                            "%s is secondary, but the state of its primary is unknown"
-                                    .formatted(seconds.getFirst()),
-                            "Either the primary is still running, or a failover is about to begin.",
-                            seen.step(seconds.getFirst(), "state -v")));
+            problems.add(
+                    ProblemCode.PRIMARY_UNKNOWN
+                            .on(seconds.getFirst())
+                            .about(seen.lostPeer())
+                            .fixedBy(seen.fix(seconds.getFirst(), "state -v")));
             return condition(seconds.getFirst()).isReady()
                     ? safeData(seconds.getFirst())
                     : "being copied";
         }
         if (!seconds.isEmpty()) {
-            matters.add(
-                    seen.matter(
-                            Level.DOWN,
-                            "no node is primary at the moment",
-                            "%s was secondary and is taking over.".formatted(seconds.getFirst()),
-                            seen.step(seconds.getFirst(), "waitstate ALONE")));
+            problems.add(
+                    ProblemCode.TAKING_OVER
+                            .on(seconds.getFirst())
+                            .fixedBy(seen.fix(seconds.getFirst(), "waitstate ALONE")));
             return "on " + seconds.getFirst();
         }
         List<String> stopped = nodes(each -> each.is(ModuleState.STOP));
@@ -221,8 +211,8 @@ final class MirrorJudge {
         boolean meant = all && !nodes(each -> Absence.isMeant(each.end())).isEmpty();
         List<String> newest = nodes(each -> each.copy() == Copy.GOOD);
         if (!seen.conditions().isEmpty()) {
-            Matter advice = start(meant ? Level.ATTENTION : Level.DOWN, newest, all);
-            matters.add(advice);
+            Problem advice = noPrimary(meant ? Severity.WARNING : Severity.CRITICAL, newest, all);
+            problems.add(advice);
             refusedStarts(advice);
         }
         boolean same =
@@ -235,108 +225,87 @@ final class MirrorJudge {
     }
 
     /** Reports each refused start whose reason the advice does not give already. */
-    private void refusedStarts(Matter advice) {
+    private void refusedStarts(Problem advice) {
         for (String node : nodes(each -> each.rule().equals(Condition.START_REFUSED))) {
-            Matter refusal = Absence.of(seen, node, condition(node), Level.ATTENTION);
-            if (!advice.cause().contains(refusal.cause())) {
-                matters.add(refusal);
+            Problem refusal = Absence.of(seen, node, condition(node), Severity.WARNING);
+            if (!advice.parameters().values().containsAll(refusal.parameters().values())) {
+                problems.add(refusal);
             }
         }
     }
 
     /** Claims no more than is known: an unreachable node may be primary. */
-    private String nobody() {
-        return seen.silent().isEmpty() ? "no node is primary" : "no reachable node is primary";
+    private Text outage() {
+        return seen.silent().isEmpty() ? phrase("outage.all") : phrase("outage.reachable");
     }
 
     private boolean isNew() {
         return nodes(each -> each.copy() != Copy.NEW).isEmpty();
     }
 
-    private Matter start(Level level, List<String> newest, boolean allStopped) {
+    private Problem noPrimary(Severity severity, List<String> newest, boolean allStopped) {
         List<String> moving = nodes(each -> each.state().substate() == Substate.Transient);
         if (!moving.isEmpty()) {
             String node = moving.getFirst();
-            return Absence.of(seen, node, condition(node), level);
+            return Absence.of(seen, node, condition(node), severity);
         }
+        return whyNoPrimary(newest, allStopped).with(severity).with("outage", outage());
+    }
+
+    private Problem whyNoPrimary(List<String> newest, boolean allStopped) {
         if (replicated && isNew()) {
-            return first(level);
+            return first();
         }
         if (newest.size() == 1 && condition(newest.getFirst()).is(ModuleState.STOP)) {
-            return seen.matter(
-                    level,
-                    nobody()
-                            + ": %s has the newest data and is stopped"
-                                    .formatted(newest.getFirst()),
-                    reason(newest.getFirst()) + " Start that node first, then the other one.",
-                    seen.step(newest.getFirst(), "start"));
+            return stopped(newest)
+                    .on(newest.getFirst())
+                    .with("state", phrase("outage.newestStopped", newest.getFirst()))
+                    .with("order", phrase("outage.startOrder"));
         }
         if (allStopped) {
-            var steps = new ArrayList<Step>();
-            seen.conditions().keySet().forEach(node -> steps.add(seen.step(node, "start")));
-            return new Matter(
-                    level,
-                    seen.module(),
-                    nobody() + ": the module is stopped",
-                    reason(seen.conditions().keySet().iterator().next()),
-                    steps);
+            return stopped(nodes(_ -> true)).with("state", phrase("outage.stopped"));
         }
         return newest.size() > 1 && nodes(each -> each.rule().equals(OLD_DATA)).equals(newest)
-                ? twoVersions(level, newest)
-                : waiting(level);
+                ? twoVersions(newest)
+                : waiting();
+    }
+
+    private Problem stopped(List<String> toStart) {
+        boolean requested = nodes(each -> !Absence.isRequested(each)).isEmpty();
+        String first = toStart.getFirst();
+        return (requested ? ProblemCode.MIRROR_STOPPED_ON_REQUEST : ProblemCode.MIRROR_STOPPED)
+                .problem()
+                .with("reason", Absence.stopReason(seen, first, condition(first)))
+                .fixedBy(toStart.stream().map(node -> seen.fix(node, "start")).toList());
     }
 
     /** Reports that both nodes served, and were stopped before they heard each other again. */
-    private Matter twoVersions(Level level, List<String> nodes) {
-        return seen.matter(
-                level,
-                nobody()
-                        + ": %s were stopped during a split brain"
-                                .formatted(String.join(" and ", nodes)),
-                "Each node may have changes that the other lacks, so you must choose whose data to"
-                        + " keep. The log explains what happens to the data of the other node.",
-                seen.step(nodes.getFirst(), "log"),
-                new Step("On the node whose data you keep", "", seen.command("stop")),
-                seen.step("", "prim"));
-    }
-
-    private String reason(String node) {
-        return Absence.stopCause(condition(node)).orElseGet(() -> reason(condition(node)));
-    }
-
-    private static String reason(Condition condition) {
-        return condition.end() == End.BY_ITSELF
-                ? condition.why().isEmpty()
-                        ? "It stopped unexpectedly. Its log has the reason."
-                        : "It stopped unexpectedly: " + Absence.sentence(condition.why())
-                : condition.end() == End.NEVER_RAN
-                        ? "It has not been started yet."
-                        : "An administrator stopped it.";
+    private Problem twoVersions(List<String> nodes) {
+        return ProblemCode.SPLIT_BRAIN_UNRESOLVED
+                .problem()
+                .with("nodes", Text.and(nodes))
+                .fixedBy(
+                        seen.fix(nodes.getFirst(), "log"),
+                        seen.fix("", "stop").when("when.keptData"),
+                        seen.fix("", "prim"));
     }
 
     /** Reports that no node was ever primary, so a person must say where the right data is. */
-    private Matter first(Level level) {
-        String right = "On the node that has the right data";
-        List<Step> steps =
+    private Problem first() {
+        List<Fix> steps =
                 nodes(each -> each.is(ModuleState.STOP)).isEmpty()
-                        ? List.of(new Step(right, "", seen.command("stop")), seen.step("", "prim"))
+                        ? List.of(seen.fix("", "stop").when("when.rightData"), seen.fix("", "prim"))
                         : List.of(
-                                new Step(right, "", seen.command("prim")),
-                                new Step("Then on the other node", "", seen.command("start")));
-        return new Matter(
-                level,
-                seen.module(),
-                nobody() + ": the first primary has not been chosen",
-                "Choose the node that has the right data. The other node gets a copy of it.",
-                steps);
+                                seen.fix("", "prim").when("when.rightData"),
+                                seen.fix("", "start").when("when.thenOther"));
+        return ProblemCode.FIRST_PRIMARY_NEEDED.problem().fixedBy(steps);
     }
 
-    private Matter waiting(Level level) {
+    private Problem waiting() {
         List<String> refused = nodes(ProtectionWait::applies);
         if (!refused.isEmpty()) {
             String first = refused.getFirst();
-            return new ProtectionWait(seen, first, condition(first), level)
-                    .describe(nobody() + ": ");
+            return new ProtectionWait(seen, first, condition(first)).describe();
         }
         String node = nodes(each -> each.is(ModuleState.WAIT)).getFirst();
         Condition condition = condition(node);
@@ -344,33 +313,26 @@ final class MirrorJudge {
         absent.addAll(nodes(each -> each.is(ModuleState.STOP)));
         if (condition.rule().equals(OLD_DATA) && !absent.isEmpty()) {
             String other = String.join(", ", absent);
-            String failoverOff = seen.failoverOff().get(node);
+            Text failoverOff = seen.failoverOff().get(node);
             boolean silent = seen.silent().containsAll(absent);
-            var steps = new ArrayList<Step>();
+            var steps = new ArrayList<Fix>();
             if (!silent) {
-                steps.add(seen.step(absent.getLast(), "start"));
+                steps.add(seen.fix(absent.getLast(), "start"));
             }
-            steps.add(
-                    new Step(
-                            "Only if the data of " + other + " is permanently lost",
-                            node,
-                            seen.command("stop")));
-            steps.add(seen.step(node, ProtectionWait.forcingCommand(condition)));
-            return new Matter(
-                    level,
-                    seen.module(),
-                    nobody() + ": %s is waiting for %s".formatted(node, other),
+            steps.add(seen.fix(node, "stop").when("when.dataLost", other));
+            steps.add(seen.fix(node, ProtectionWait.forcingCommand(condition)));
+            Text reason =
                     failoverOff == null
-                            ? "%s may have newer data, so bring it back first.".formatted(other)
-                            : "%s does not take over, because %s. Bring %s back: it may have newer data."
-                                    .formatted(node, failoverOff, other),
-                    steps);
+                            ? phrase("peer.newer", other)
+                            : phrase("peer.suspended", node, failoverOff, other);
+            return ProblemCode.WAITING_FOR_PEER
+                    .on(node)
+                    .about(other)
+                    .with("peer", other)
+                    .with("reason", reason)
+                    .fixedBy(steps);
         }
-        return seen.matter(
-                level,
-                nobody() + ": %s is waiting".formatted(node),
-                Absence.waitsFor(seen, node, condition),
-                seen.step(node, "why"));
+        return Absence.waiting(seen, node, condition);
     }
 
     private Condition condition(String node) {

@@ -2,6 +2,11 @@ package safekit.core.status;
 
 import java.util.ArrayList;
 import java.util.List;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Impact;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Text;
 
 /**
  * Corrects the verdict on a mirror whose data volume is missing on some nodes. The verdict rests on
@@ -11,32 +16,32 @@ import java.util.List;
 final class MissingData {
     private MissingData() {}
 
-    static Judgement.Verdict correct(Judgement.Verdict verdict, List<Member> members) {
-        StatusReport.Line line = verdict.line();
+    static Judgement.ModuleVerdict correct(Judgement.ModuleVerdict verdict, List<Member> members) {
+        Verdict.Line line = verdict.line();
         List<String> affected =
                 members.stream()
-                        .filter(
-                                it ->
-                                        it.reports(
-                                                line.module(), ReportedProblem.Impact.DATA_MISSING))
+                        .filter(it -> it.reports(line.module(), Impact.DATA_MISSING))
                         .map(Member::node)
                         .toList();
         if (affected.isEmpty()) {
             return verdict;
         }
         String nodes = String.join(" and ", affected);
-        var matters = new ArrayList<Matter>();
-        for (Matter matter : verdict.matters()) {
-            if (matter.steps().stream().noneMatch(step -> concerns(step, affected))) {
-                matters.add(matter);
+        var problems = new ArrayList<Problem>();
+        for (Problem problem : verdict.problems()) {
+            if (problem.remedies().stream().noneMatch(step -> concerns(step, affected))) {
+                problems.add(problem);
             } else if (line.serving().isEmpty()) {
-                String what = "no node is primary: the data volume is missing on " + nodes;
-                matters.add(new Matter(matter.level(), line.module(), what, "", List.of()));
+                problems.add(
+                        ProblemCode.WAITING_FOR_VOLUME
+                                .problem()
+                                .with(problem.severity())
+                                .with("nodes", Text.and(affected)));
             }
         }
         String data = line.serving().isEmpty() ? "volume missing on " + nodes : line.data();
-        return new Judgement.Verdict(
-                new StatusReport.Line(
+        return new Judgement.ModuleVerdict(
+                new Verdict.Line(
                         line.module(),
                         line.mode(),
                         line.serving(),
@@ -45,11 +50,11 @@ final class MissingData {
                         false,
                         line.commit(),
                         line.protection()),
-                matters);
+                problems);
     }
 
     /** A step without a node leaves the choice of the node to the administrator. */
-    private static boolean concerns(Matter.Step step, List<String> affected) {
+    private static boolean concerns(Fix step, List<String> affected) {
         return step.node().isEmpty() || affected.contains(step.node());
     }
 }

@@ -1,5 +1,7 @@
 package safekit.core.status;
 
+import static safekit.core.problem.Text.phrase;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,14 +10,15 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import safekit.core.status.Matter.Level;
-import safekit.core.status.Matter.Step;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Text;
 import safekit.core.status.ProtectionState.Kind;
 import safekit.core.status.ProtectionSummary.Health;
 
 /** Judges whether a mirror's protection against split brain works. */
 public final class ProtectionJudge {
-    private static final String NO_FAILOVER = "automatic failover is not possible: ";
 
     private final String module;
     private final Map<String, ProtectionState> states = new LinkedHashMap<>();
@@ -49,7 +52,7 @@ public final class ProtectionJudge {
             return summary(first, Health.UNKNOWN, "no split-brain protection");
         }
         String text = "split-brain protection by " + name(first);
-        String failing = nodes(ProtectionState::fails);
+        String failing = nodes(ProtectionState::fails).english();
         if (!failing.isEmpty()) {
             return summary(first, Health.FAILING, text + ", not working on " + failing);
         }
@@ -75,8 +78,8 @@ public final class ProtectionJudge {
     }
 
     /** What keeps the arbiter or fencing from permitting a failover now. */
-    public List<Matter> problems() {
-        var problems = new ArrayList<Matter>();
+    public List<Problem> problems() {
+        var problems = new ArrayList<Problem>();
         Predicate<ProtectionState> arbiterDown =
                 each -> each.kind() == Kind.ARBITER && each.isDown();
         Predicate<ProtectionState> agentDown = each -> each.kind() == Kind.FENCING && each.isDown();
@@ -86,65 +89,52 @@ public final class ProtectionJudge {
         first(ProtectionState::lockStuck).forEach(node -> problems.add(lockStuck(node)));
         for (String node : first(agentDown)) {
             problems.add(
-                    problem(
-                            "the fence agent fails on " + nodes(agentDown),
-                            "A node that cannot power off the other one waits when the heartbeats"
-                                    + " stop; if it is primary, it stops the application. Check"
-                                    + " the fence device, its network and its credentials. The log"
-                                    + " has the agent's error.",
-                            step(node, "log")));
+                    problem(ProblemCode.FENCE_AGENT_FAILS)
+                            .with("nodes", nodes(agentDown))
+                            .fixedBy(fix(node, "log")));
         }
         for (String node : first(witnessDown)) {
             problems.add(
-                    problem(
-                            "no witness answers " + nodes(witnessDown),
-                            "A node that reaches no witness waits when the heartbeats stop. Check"
-                                    + " the addresses of the <splitbrain> checker.",
-                            step(node, "state -v")));
+                    problem(ProblemCode.WITNESS_UNREACHABLE)
+                            .with("nodes", nodes(witnessDown))
+                            .fixedBy(fix(node, "state -v")));
         }
         return problems;
     }
 
-    private Matter arbiterDown(String node, String affected) {
+    private Problem arbiterDown(String node, Text affected) {
         String arbiter = state(node).arbiter();
-        var steps = new ArrayList<>(List.of(new Step(arbiter, "safekit status")));
+        var steps = new ArrayList<>(List.of(Fix.on(arbiter, "safekit status")));
         if (states.size() == 2) {
-            steps.add(
-                    new Step(
-                            "If %s is lost for good, restore failover without its protection"
-                                    .formatted(arbiter),
-                            node,
-                            "safekit arbiter remove -m " + module));
+            steps.add(fix(node, "arbiter remove").when("when.arbiterLost", arbiter));
         }
-        return problem(
-                "the arbiter %s is unreachable from %s".formatted(arbiter, affected),
-                ("If the two nodes lose contact now, or one fails, a node that cannot reach the"
-                                + " arbiter does not run the application. Check that %s is powered"
-                                + " on, that its network is up, and that safeadmin is running and can write to its disk.")
-                        .formatted(arbiter),
-                steps.toArray(Step[]::new));
+        return problem(ProblemCode.ARBITER_UNREACHABLE)
+                .about(arbiter)
+                .with("nodes", affected)
+                .fixedBy(steps);
     }
 
-    private Matter lockStuck(String node) {
+    private Problem lockStuck(String node) {
         ProtectionState state = state(node);
-        String holder = state.lock().equals(ProtectionState.LOCAL) ? node : "the peer of " + node;
-        return problem(
+        Text holder =
+                state.lock().equals(ProtectionState.LOCAL)
+                        ? Text.of(node)
+                        : phrase("peer.of", node);
+        Problem problem =
                 state.isUnconfirmed()
-                        ? "the arbiter %s has not heard from both nodes".formatted(state.arbiter())
-                        : "%s has not released the arbiter's lock".formatted(holder),
-                ("Both nodes of a pair that is in sync must release the lock. Check that both can"
-                                + " reach %s, and that both have the same configuration and"
-                                + " version of SafeKit.")
-                        .formatted(state.arbiter()),
-                step(node, "state -v"));
+                        ? problem(ProblemCode.ARBITER_UNCONFIRMED)
+                        : problem(ProblemCode.ARBITER_LOCK_STUCK).with("holder", holder);
+        return problem.about(state.arbiter())
+                .with("advice", phrase("arbiter.release", state.arbiter()))
+                .fixedBy(fix(node, "state -v"));
     }
 
-    private Matter problem(String what, String cause, Step... steps) {
-        return new Matter(Level.ATTENTION, module, NO_FAILOVER + what, cause, List.of(steps));
+    private Problem problem(ProblemCode code) {
+        return code.problem().in(module);
     }
 
-    private Step step(String node, String verb) {
-        return new Step(node, "safekit " + verb + " -m " + module);
+    private Fix fix(String node, String verb) {
+        return Fix.on(node, "safekit " + verb + " -m " + module);
     }
 
     private ProtectionState state(String node) {
@@ -160,7 +150,7 @@ public final class ProtectionJudge {
         return matching(test).stream().limit(1).toList();
     }
 
-    private String nodes(Predicate<ProtectionState> test) {
-        return String.join(" and ", matching(test));
+    private Text nodes(Predicate<ProtectionState> test) {
+        return Text.and(matching(test));
     }
 }

@@ -1,13 +1,18 @@
 package safekit.core.status;
 
+import static safekit.core.problem.Text.phrase;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.ModuleState;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Text;
 import safekit.core.protection.Protection;
-import safekit.core.status.Matter.Step;
 import safekit.core.status.ProtectionState.Kind;
 
 /**
@@ -28,7 +33,6 @@ final class ProtectionWait {
     private final String node;
     private final Condition condition;
     private final ProtectionState protection;
-    private final Matter.Level level;
 
     /** The name of the other node; empty if several nodes are unreachable and it may be any. */
     private final String peer;
@@ -36,12 +40,12 @@ final class ProtectionWait {
     /** Null if the other node is unreachable. */
     private final @Nullable Condition peerCondition;
 
-    ProtectionWait(Judgement.Seen seen, String node, Condition condition, Matter.Level level) {
+    ProtectionWait(Judgement.Seen seen, String node, Condition condition) {
         this.seen = seen;
         this.node = node;
         this.condition = condition;
         this.protection = Objects.requireNonNull(condition.protection());
-        this.level = level;
+
         var others = new ArrayList<>(seen.conditions().keySet());
         others.addAll(seen.mute());
         others.remove(node);
@@ -66,108 +70,77 @@ final class ProtectionWait {
         return refused && condition.copy() != Condition.Copy.MIXED ? "primforce" : "prim";
     }
 
-    /** Describes the wait, after the given beginning of the headline. */
-    Matter describe(String prefix) {
-        String waits = prefix + node + " is waiting";
+    /** What the node waits for. */
+    Problem describe() {
         if (peerCondition != null && peerCondition.state().state().serves()) {
-            return seen.matter(
-                    level,
-                    waits + " for heartbeats from " + peer,
-                    ("The application runs on %s. Repair the network between the two nodes; %s then"
-                                    + " resyncs automatically. Do not force it to start.")
-                            .formatted(peer, node),
-                    seen.step(node, "state -v"));
+            return problem(ProblemCode.WAITING_FOR_HEARTBEATS);
         }
         if (protection.lock().equals(ProtectionState.REMOTE)) {
-            return lockedOut(waits);
+            Problem lockedOut = problem(ProblemCode.LOCK_HELD_BY_PEER);
+            return isPeerStopped() ? lockedOut.fixedBy(seen.fix(peer, "start")) : lockedOut;
         }
-        if (condition.rule().equals(Protection.RESTORED_RULE)) {
-            return forcible(
-                    waits + " for " + peerName(),
-                    "The arbiter reports that %s was restored from a snapshot or backup. The other node has newer data, so bring it back first."
-                            .formatted(node),
-                    seen.step(node, "state -v"));
-        }
-        if (condition.rule().equals(Protection.CHANGED_RULE)) {
-            return forcible(
-                    waits + " for " + peerName(),
-                    "The protection against split brain has changed on %s, and the other node has not confirmed the change. It may be running the application, so bring it back first."
-                            .formatted(node),
-                    seen.step(node, "state -v"));
-        }
-        if (condition.rule().equals(Protection.PEER_SILENT_RULE)) {
-            return forcible(
-                    waits + " for " + peerName(),
-                    "That node may be running the application, so bring it back first.",
-                    seen.step(node, "state -v"));
-        }
+        return switch (condition.rule()) {
+            case Protection.RESTORED_RULE -> forPeer(phrase("peer.restored", node));
+            case Protection.CHANGED_RULE -> forPeer(phrase("peer.unconfirmed", node));
+            case Protection.PEER_SILENT_RULE -> forPeer(phrase("peer.mayRun"));
+            default -> forPermit();
+        };
+    }
+
+    private Problem forPermit() {
         if (protection.isWitnessDown()) {
-            return forcible(
-                    waits + " for a witness",
-                    "It reaches neither the other node nor a witness. Repair its network.",
-                    seen.step(node, "state -v"));
+            return forcible(problem(ProblemCode.WAITING_FOR_WITNESS));
         }
-        if (protection.kind() == Kind.FENCING) {
-            return forcible(
-                    waits + " until it has fenced " + peerName(),
-                    "It keeps trying to power that node off, and starts the application when it"
-                            + " succeeds. Repair the fence device or the network. The log has the"
-                            + " agent's error.",
-                    seen.step(node, "log"));
-        }
-        return forArbiter(waits + " for the arbiter " + protection.arbiter());
+        return protection.kind() == Kind.FENCING
+                ? forcible(problem(ProblemCode.WAITING_FOR_FENCING).fixedBy(seen.fix(node, "log")))
+                : forArbiter();
     }
 
-    private Matter lockedOut(String waits) {
-        return seen.matter(
-                level,
-                "%s: %s holds the arbiter's lock".formatted(waits, peerName()),
-                ("That node runs the application or has newer data, so do not force %s to start."
-                                + " Repair the network, or start that node.")
-                        .formatted(node),
-                isPeerStopped() ? seen.step(peer, "start") : seen.step(node, "state -v"));
-    }
-
-    private Matter forArbiter(String what) {
+    private Problem forArbiter() {
+        Problem waits =
+                problem(ProblemCode.WAITING_FOR_ARBITER).with("arbiter", protection.arbiter());
         if (protection.isUnconfirmed()) {
-            return forcible(
-                    what,
-                    "The arbiter's record is new, and it grants no lock until it has heard from"
-                            + " both nodes. Bring the other node back; it may have newer data.",
-                    seen.step(node, "state -v"));
+            return forcible(waits.with("reason", phrase("arbiter.new")));
         }
         if (protection.isDown()) {
             return forcible(
-                    what,
-                    "The arbiter does not answer. Bring it or the other node back; the application"
-                            + " then starts automatically. The other node may have newer data.",
-                    new Step(protection.arbiter(), "safekit status"));
+                    waits.with("reason", phrase("arbiter.down"))
+                            .fixedBy(Fix.on(protection.arbiter(), "safekit status")));
         }
-        return seen.matter(
-                level, what, "It has asked for the lock and keeps asking.", seen.step(node, "why"));
+        return waits.with("reason", phrase("arbiter.asked")).fixedBy(seen.fix(node, "why"));
     }
 
-    private Matter forcible(String what, String cause, Step first) {
-        var steps = new ArrayList<>(List.of(first));
+    private Problem forPeer(Text reason) {
+        return forcible(problem(ProblemCode.WAITING_FOR_PEER).with("reason", reason));
+    }
+
+    private Problem problem(ProblemCode code) {
+        return code.on(node)
+                .about(peer)
+                .with("peer", peerName())
+                .fixedBy(seen.fix(node, "state -v"));
+    }
+
+    private Problem forcible(Problem problem) {
+        var steps = new ArrayList<>(problem.remedies());
         if (isPeerStopped()) {
-            steps.add(seen.step(peer, "start"));
+            steps.add(seen.fix(peer, "start"));
         } else if (peerCondition == null && seen.mute().isEmpty()) {
-            String when =
-                    (condition.rule().equals(Protection.RESTORED_RULE)
-                                    ? "Only if the data of %s is permanently lost"
-                                    : "Only if you are sure that %s is powered off")
-                            .formatted(peerName());
-            steps.add(new Step(when, node, seen.command("stop")));
-            steps.add(seen.step(node, forcingCommand(condition)));
+            Fix stop = seen.fix(node, "stop");
+            steps.add(
+                    condition.rule().equals(Protection.RESTORED_RULE)
+                            ? stop.when("when.dataLost", peerName())
+                            : stop.when("when.poweredOff", peerName()));
+            steps.add(seen.fix(node, forcingCommand(condition)));
         }
-        return new Matter(level, seen.module(), what, cause, steps);
+        return problem.fixedBy(steps);
     }
 
     private boolean isPeerStopped() {
         return peerCondition != null && peerCondition.is(ModuleState.STOP);
     }
 
-    private String peerName() {
-        return peer.isEmpty() ? "the other node" : peer;
+    private Text peerName() {
+        return peer.isEmpty() ? phrase("peer.unknown") : Text.of(peer);
     }
 }

@@ -1,9 +1,16 @@
 package safekit.core.status;
 
+import static safekit.core.problem.Text.phrase;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Severity;
+import safekit.core.problem.Text;
 import safekit.core.quarantine.QuarantineReason;
 
 /**
@@ -19,9 +26,8 @@ public final class QuarantineProblems {
      *
      * @param open the quarantines that nobody has acknowledged, by id
      */
-    public static List<ReportedProblem> of(
-            String module, SortedMap<String, QuarantineReason> open) {
-        var problems = new ArrayList<ReportedProblem>();
+    public static List<Problem> of(String module, SortedMap<String, QuarantineReason> open) {
+        var problems = new ArrayList<Problem>();
         for (QuarantineReason reason : QuarantineReason.values()) {
             List<String> ids =
                     open.entrySet().stream()
@@ -29,39 +35,38 @@ public final class QuarantineProblems {
                             .map(Map.Entry::getKey)
                             .toList();
             if (!ids.isEmpty()) {
-                problems.add(
-                        new ReportedProblem(
-                                matter(module, reason, ids), ReportedProblem.Impact.NONE));
+                problems.add(problem(module, reason, ids));
             }
         }
         return problems;
     }
 
-    private static Matter matter(String module, QuarantineReason reason, List<String> ids) {
-        boolean splitBrain = reason == QuarantineReason.SPLIT_BRAIN;
-        String what =
+    private static Problem problem(String module, QuarantineReason reason, List<String> ids) {
+        Text files =
                 switch (reason) {
-                    case SPLIT_BRAIN -> "the changes that %s made during a split brain";
-                    case GIVEN_UP -> "the files of %s that second fullsync replaced";
-                    case ADDED_DIRECTORY -> "the files that %s had in an added directory";
-                    case FIRST_RESYNC -> "the files that %s had before its first resync";
+                    case SPLIT_BRAIN -> phrase("quarantine.splitBrain", Problem.REPORTER);
+                    case GIVEN_UP -> phrase("quarantine.givenUp", Problem.REPORTER);
+                    case ADDED_DIRECTORY -> phrase("quarantine.added", Problem.REPORTER);
+                    case FIRST_RESYNC -> phrase("quarantine.first", Problem.REPORTER);
                 };
-        String cause =
-                (splitBrain ? "The application no longer has these changes. " : "")
-                        + "safekit quarantine restore copies the files to a directory, and safekit"
-                        + " quarantine purge deletes them."
-                        + (ids.size() > 1 ? " There are " + ids.size() + " such quarantines." : "");
-        String command = "safekit quarantine %s %s -m %s";
-        return new Matter(
-                splitBrain ? Matter.Level.ATTENTION : Matter.Level.WELL,
-                module,
-                what.formatted(ReportedProblem.NODE) + " are in quarantine",
-                cause,
-                List.of(
-                        new Matter.Step("", command.formatted("show", ids.getFirst(), module)),
-                        new Matter.Step(
-                                "To keep the files and end this report",
-                                "",
-                                command.formatted("acknowledge", ids.getFirst(), module))));
+        String arguments = ids.getFirst() + " -m " + module;
+        Problem problem =
+                ProblemCode.QUARANTINE
+                        .here()
+                        .in(module)
+                        .about(ids.getFirst())
+                        .with("files", files)
+                        .with(
+                                "others",
+                                ids.size() > 1
+                                        ? phrase("quarantine.count", ids.size())
+                                        : Text.EMPTY)
+                        .fixedBy(
+                                Fix.run("safekit quarantine show " + arguments),
+                                Fix.run("safekit quarantine acknowledge " + arguments)
+                                        .when("when.keepFiles"));
+        return reason == QuarantineReason.SPLIT_BRAIN
+                ? problem.with(Severity.WARNING).with("loss", phrase("quarantine.loss"))
+                : problem;
     }
 }

@@ -1,16 +1,21 @@
 package safekit.core.status;
 
+import static safekit.core.problem.Text.phrase;
+
 import java.time.Duration;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
+import safekit.core.failover.Resources;
 import safekit.core.mirror.MirrorState;
 import safekit.core.mirror.Phase;
 import safekit.core.mirror.Settings;
-import safekit.core.status.Matter.Level;
-import safekit.core.status.Matter.Step;
-import safekit.core.status.ReportedProblem.Impact;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Impact;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
 
 /** Reports that the last known state of a module may no longer be true, and how old it is. */
 public final class StaleState {
@@ -23,32 +28,51 @@ public final class StaleState {
     private StaleState() {}
 
     /** The problem of a primary or secondary that misses heartbeats; empty otherwise. */
-    public static List<ReportedProblem> ofPeer(String module, MirrorState state) {
+    public static List<Problem> ofPeer(String module, MirrorState state) {
         Duration silence = Duration.ofNanos(state.peerSilenceNanos());
         boolean paired = state.phase() == Phase.PRIMARY || state.phase() == Phase.SECONDARY;
         if (!paired || !state.missesHeartbeats() || silence.compareTo(SHORTEST_SILENCE) < 0) {
             return List.of();
         }
         Settings settings = state.settings();
-        var matter =
-                new Matter(
-                        Level.ATTENTION,
-                        module,
-                        "%s has received no heartbeat from %s for %d s"
-                                .formatted(
-                                        ReportedProblem.NODE,
-                                        settings.peerName(),
-                                        silence.toSeconds()),
-                        ("%s may be down or unreachable, and its last known state may be out of"
-                                        + " date. It counts as lost after the heartbeat timeout of"
-                                        + " %d s.")
-                                .formatted(
-                                        settings.peerName(),
-                                        Duration.ofNanos(settings.timeoutNanos()).toSeconds()),
-                        List.of(new Step("", "safekit state -v -m " + module)));
+        long remaining = Duration.ofNanos(settings.takeoverNanos()).minus(silence).toSeconds();
+        Problem problem =
+                state.wouldTakeOver()
+                        ? ProblemCode.FAILOVER_PENDING
+                                .here()
+                                .with("remaining", Math.max(0, remaining))
+                        : ProblemCode.HEARTBEAT_MISSING
+                                .here()
+                                .with(
+                                        "timeout",
+                                        Duration.ofNanos(settings.lossNanos()).toSeconds());
         return List.of(
-                new ReportedProblem(
-                        matter, settings.replicated() ? Impact.NOT_REPLICATED : Impact.NONE));
+                problem.in(module)
+                        .about(settings.peerName())
+                        .with("seconds", silence.toSeconds())
+                        .with(settings.replicated() ? Impact.NOT_REPLICATED : Impact.NONE)
+                        .fixedBy(Fix.run("safekit state -v -m " + module)));
+    }
+
+    /** The heartbeat networks that are down while the peer is heard on another one. */
+    public static List<Problem> ofNetworks(
+            String module, MirrorState state, UnaryOperator<String> resources) {
+        List<String> networks = state.settings().lanIdents();
+        if (!state.peerRuns()
+                || state.missesHeartbeats()
+                || networks.stream().noneMatch(state::hearsOn)) {
+            return List.of();
+        }
+        return networks.stream()
+                .filter(ident -> resources.apply("heartbeat." + ident).equals(Resources.DOWN))
+                .map(
+                        ident ->
+                                ProblemCode.HEARTBEAT_DOWN
+                                        .problem()
+                                        .in(module)
+                                        .about(ident)
+                                        .fixedBy(Fix.run("ip -brief link")))
+                .toList();
     }
 
     /**
@@ -57,24 +81,15 @@ public final class StaleState {
      * @param last what the process reported last
      * @param killed whether safeadmin has killed it for that
      */
-    public static ReportedProblem ofProcess(
+    public static Problem ofProcess(
             String module, Condition last, Duration silence, boolean killed) {
-        String consequence =
-                killed
-                        ? "safeadmin has killed it and removed its virtual IP addresses. The module"
-                                + " restarts by itself when the kernel releases the process."
-                        : "The state shown is the last one that it reported.";
-        var matter =
-                new Matter(
-                        Level.ATTENTION,
-                        module,
-                        "the module process on %s has not answered for %d s"
-                                .formatted(ReportedProblem.NODE, silence.toSeconds()),
-                        "The disk of SAFEVAR may be frozen or hanging, or the machine overloaded. "
-                                + consequence,
-                        List.of(new Step("", "dmesg | tail -n 20")));
-        boolean replicates = last.copy() != Condition.Copy.NONE;
-        return new ReportedProblem(matter, replicates ? Impact.NOT_REPLICATED : Impact.NONE);
+        return ProblemCode.MODULE_NOT_RESPONDING
+                .here()
+                .in(module)
+                .with("seconds", silence.toSeconds())
+                .with("outlook", killed ? phrase("process.killed") : phrase("process.stale"))
+                .with(last.copy() == Condition.Copy.NONE ? Impact.NONE : Impact.NOT_REPLICATED)
+                .fixedBy(Fix.run("dmesg | tail -n 20"));
     }
 
     /** The condition of a module whose process was killed and has not exited yet. */

@@ -1,10 +1,15 @@
 package safekit.core.status;
 
-import static safekit.core.status.ReportedProblem.NODE;
+import static safekit.core.problem.Text.phrase;
 
 import java.util.ArrayList;
 import safekit.core.config.module.application.MonitoredProcess;
-import safekit.core.status.ReportedProblem.Impact;
+import safekit.core.message.CommandText;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Impact;
+import safekit.core.problem.Problem;
+import safekit.core.problem.Severity;
+import safekit.core.problem.Text;
 
 /**
  * A service or process that should run on this node and does not.
@@ -13,7 +18,7 @@ import safekit.core.status.ReportedProblem.Impact;
  * @param unit the systemd unit whose journal has the cause; empty for a process
  */
 public record StoppedApplication(
-        MonitoredProcess process, Monitoring monitoring, String finding, String unit) {
+        MonitoredProcess process, Monitoring monitoring, Text finding, String unit) {
 
     /** Whether SafeKit will react by itself. */
     public enum Monitoring {
@@ -32,58 +37,44 @@ public record StoppedApplication(
      * @param application the class that is active while this node runs the application: {@code
      *     prim} in a mirror, else {@code both}
      */
-    public ReportedProblem problem(String module, String application) {
+    public Problem problem(String module, String application) {
         boolean essential =
                 process.activationClass().equals(application)
                         && !process.action().equals("noaction")
                         && monitoring != Monitoring.NOT_STARTED_YET;
         // In a farm, other nodes may still run the application.
         boolean down = essential && application.equals("prim");
-        var steps = new ArrayList<Matter.Step>();
+        var steps = new ArrayList<Fix>();
         if (!unit.isEmpty() && monitoring != Monitoring.NOT_STARTED_YET) {
-            String quoted = unit.matches("[\\w:.@-]+") ? unit : quoted(unit);
             steps.add(
-                    new Matter.Step("to see why", "", "journalctl --no-pager -n 30 -u " + quoted));
+                    Fix.run("journalctl --no-pager -n 30 -u " + CommandText.shellWord(unit))
+                            .when("when.why"));
         }
         if (!reacts()) {
-            steps.add(new Matter.Step("", "", "safekit restart -m " + module));
+            steps.add(Fix.run("safekit restart -m " + module));
         }
-        return new ReportedProblem(
-                new Matter(
-                        down ? Matter.Level.DOWN : Matter.Level.ATTENTION,
-                        module,
-                        "the %s %s is not running on %s"
-                                .formatted(
-                                        process.service() ? "service" : "process",
-                                        process.name(),
-                                        NODE),
-                        finding + " " + outlook(),
-                        steps),
-                essential ? Impact.NOT_SERVING : Impact.NONE);
+        return ApplicationProblems.notRunning(module, process)
+                .with(down ? Severity.CRITICAL : Severity.WARNING)
+                .with(essential ? Impact.NOT_SERVING : Impact.NONE)
+                .with("finding", finding)
+                .with("outlook", outlook())
+                .fixedBy(steps);
     }
 
     private boolean reacts() {
         return monitoring == Monitoring.ON && !process.action().equals("noaction");
     }
 
-    private String outlook() {
+    private Text outlook() {
         return switch (monitoring) {
             case ON ->
                     reacts()
-                            ? "Unless it comes up, monitoring will run the action %s."
-                                    .formatted(process.action())
-                            : "Its action in <errd> is noaction, so nothing restarts it.";
-            case OFF -> "Monitoring is switched off, so nothing restarts it.";
+                            ? phrase("application.action", process.action())
+                            : phrase("application.noAction");
+            case OFF -> phrase("application.off");
             case NOT_CONFIGURED ->
-                    "The module does not monitor it, so nothing restarts it. To change that, add"
-                            + " <services names=\"%s\" class=\"%s\"/> to <errd> in userconfig.xml."
-                                    .formatted(process.name(), process.activationClass());
-            case NOT_STARTED_YET ->
-                    "It was added to SERVICES and starts with the next start of the application.";
+                    phrase("application.unmonitored", process.name(), process.activationClass());
+            case NOT_STARTED_YET -> phrase("application.added");
         };
-    }
-
-    private static String quoted(String text) {
-        return "'" + text.replace("'", "'\\''") + "'";
     }
 }

@@ -1,8 +1,9 @@
 package safekit.core.volume;
 
-import java.util.List;
-import safekit.core.status.Matter;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Impact;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
 
 /** Reports in {@code safekit status} that a node cannot read or store replicated files. */
 public final class ReplicationFailure {
@@ -12,15 +13,12 @@ public final class ReplicationFailure {
     private ReplicationFailure() {}
 
     /** The problem of this module; {@code why} names the file and the cause. */
-    public static ReportedProblem of(String module, String why) {
-        return new ReportedProblem(
-                new Matter(
-                        Matter.Level.ATTENTION,
-                        module,
-                        "replication fails on " + ReportedProblem.NODE,
-                        "The last error was: %s. The resync is retried until it succeeds."
-                                .formatted(why),
-                        List.of(new Matter.Step("", "", "safekit log -m " + module))),
-                ReportedProblem.Impact.NOT_REPLICATED);
+    public static Problem of(String module, String why) {
+        return ProblemCode.REPLICATION_FAILS
+                .here()
+                .in(module)
+                .with("error", why)
+                .with(Impact.NOT_REPLICATED)
+                .fixedBy(Fix.run("safekit log -m " + module));
     }
 }

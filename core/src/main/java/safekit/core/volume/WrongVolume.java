@@ -1,15 +1,21 @@
 package safekit.core.volume;
 
+import static safekit.core.problem.Text.phrase;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import safekit.core.message.CommandText;
 import safekit.core.mirror.Command;
 import safekit.core.mirror.Order;
-import safekit.core.status.Matter;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Impact;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Text;
 
 /**
  * A replicated directory that does not hold the module's data, usually because its volume is not
@@ -86,25 +92,20 @@ public record WrongVolume(String directory, Mark mark, List<String> toMount) {
 
     /** The question that status, the log and a refused start all begin with. */
     public String question() {
-        return directory + " is not the volume that it was; is it mounted?";
+        return phrase("volume.question", directory).english();
     }
 
     /** The question and what to do, for the log and for a refused start. */
     public String explanation() {
-        return question() + " " + cause();
+        return question() + " " + cause().english();
     }
 
-    private String cause() {
+    private Text cause() {
         if (!toMount.isEmpty()) {
-            return "/etc/fstab lists %s, which is not mounted.".formatted(toMount.getFirst());
+            return phrase("volume.fstab", toMount.getFirst());
         }
-        String found =
-                mark == Mark.DIFFERENT
-                        ? "It holds other data, or an older copy of the module's data. "
-                        : "";
-        return found
-                + "Mount the volume with the module's data. If it was replaced on purpose, see"
-                + " \"Replacing a volume\" in volumes.md of the manual.";
+        Text mount = phrase("volume.mount");
+        return mark == Mark.DIFFERENT ? phrase("volume.other", mount) : mount;
     }
 
     /**
@@ -112,28 +113,24 @@ public record WrongVolume(String directory, Mark mark, List<String> toMount) {
      *
      * @param startPending whether safeadmin keeps trying to start the module
      */
-    public ReportedProblem problem(String module, boolean startPending) {
-        var steps = new ArrayList<Matter.Step>();
-        toMount.forEach(point -> steps.add(new Matter.Step("", "", "mount " + quoted(point))));
+    public Problem problem(String module, boolean startPending) {
+        var steps = new ArrayList<Fix>();
+        toMount.forEach(point -> steps.add(Fix.run("mount " + CommandText.shellWord(point))));
         if (toMount.isEmpty()) {
-            steps.add(new Matter.Step("To find the volume", "", "lsblk -f"));
+            steps.add(Fix.run("lsblk -f").when("when.findVolume"));
         }
         if (!startPending) {
-            String when = toMount.isEmpty() ? "When it is mounted" : "";
-            steps.add(new Matter.Step(when, "", "safekit start -m " + module));
+            Fix start = Fix.run("safekit start -m " + module);
+            steps.add(toMount.isEmpty() ? start.when("when.mounted") : start);
         }
-        String then = startPending ? " The module starts by itself once it is mounted." : "";
-        return new ReportedProblem(
-                new Matter(
-                        Matter.Level.ATTENTION,
-                        module,
-                        "on " + ReportedProblem.NODE + ", " + question(),
-                        cause() + then,
-                        steps),
-                ReportedProblem.Impact.DATA_MISSING);
-    }
-
-    private static String quoted(String word) {
-        return word.matches("[\\w/.+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+        return ProblemCode.VOLUME_MISSING
+                .here()
+                .in(module)
+                .about(directory)
+                .with("question", phrase("volume.question", directory))
+                .with("advice", cause())
+                .with("outlook", startPending ? phrase("volume.starts") : Text.EMPTY)
+                .with(Impact.DATA_MISSING)
+                .fixedBy(steps);
     }
 }

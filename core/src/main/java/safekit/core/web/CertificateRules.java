@@ -1,5 +1,7 @@
 package safekit.core.web;
 
+import static safekit.core.problem.Text.phrase;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -7,8 +9,10 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import safekit.core.status.Matter;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Text;
 
 /** Decides when the web service's certificate is renewed, and what status reports about it. */
 public final class CertificateRules {
@@ -51,11 +55,16 @@ public final class CertificateRules {
 
     /** The validity as the predicate of a sentence, such as {@code expired on ...}. */
     public static String describe(CertificateFacts certificate, Instant now) {
+        return dates(certificate, now).english();
+    }
+
+    private static Text dates(CertificateFacts certificate, Instant now) {
+        String end = TIME.format(certificate.notAfter());
         return switch (validity(certificate, now)) {
-            case VALID -> "is valid until " + TIME.format(certificate.notAfter());
-            case EXPIRING -> "expires on " + TIME.format(certificate.notAfter());
-            case EXPIRED -> "expired on " + TIME.format(certificate.notAfter());
-            case NOT_YET_VALID -> "is not valid before " + TIME.format(certificate.notBefore());
+            case VALID -> phrase("certificate.valid", end);
+            case EXPIRING -> phrase("certificate.expires", end);
+            case EXPIRED -> phrase("certificate.expired", end);
+            case NOT_YET_VALID -> phrase("certificate.early", TIME.format(certificate.notBefore()));
         };
     }
 
@@ -85,7 +94,7 @@ public final class CertificateRules {
      *
      * @param chain the server certificate, followed by its issuers
      */
-    public static @Nullable ReportedProblem problem(List<CertificateFacts> chain, Instant now) {
+    public static @Nullable Problem problem(List<CertificateFacts> chain, Instant now) {
         CertificateFacts server = chain.getFirst();
         CertificateFacts worst = server;
         for (CertificateFacts each : chain) {
@@ -98,53 +107,46 @@ public final class CertificateRules {
             return null;
         }
         boolean isCa = !worst.equals(server);
-        String what =
-                "the %sweb certificate of %s %s"
-                        .formatted(
-                                isCa ? "CA of the " : "",
-                                ReportedProblem.NODE,
-                                describe(worst, now));
-        String effect =
-                validity == Validity.EXPIRING
-                        ? "After that, browsers and API clients will refuse to connect."
-                        : "Browsers and API clients refuse to connect.";
+        Problem problem =
+                ProblemCode.CERTIFICATE_DATES
+                        .here()
+                        .about(validity.name().toLowerCase(Locale.ROOT))
+                        .with(
+                                "certificate",
+                                isCa ? phrase("certificate.ca") : phrase("certificate.server"))
+                        .with("validity", dates(worst, now))
+                        .with(
+                                "effect",
+                                validity == Validity.EXPIRING
+                                        ? phrase("certificate.willRefuse")
+                                        : phrase("certificate.refuse"));
         if (validity == Validity.NOT_YET_VALID) {
-            return attention(what, effect + " The node's clock may be wrong.", step("", "date -u"));
+            return problem.with("advice", phrase("certificate.clock")).fixedBy(Fix.run("date -u"));
         }
         if (server.isFromClusterCa()) {
-            return attention(what, effect, step("", isCa ? REPLACE_CA : RENEW));
+            return problem.fixedBy(Fix.run(isCa ? REPLACE_CA : RENEW));
         }
-        return attention(
-                what,
-                effect + " SafeKit cannot renew a certificate that you have installed.",
-                step("After installing a new one", CHECK),
-                step("To use the cluster CA instead", REPLACE_OWN));
+        return problem.with("advice", phrase("certificate.foreign"))
+                .fixedBy(
+                        Fix.run(CHECK).when("when.installed"),
+                        Fix.run(REPLACE_OWN).when("when.clusterCa"));
     }
 
     /** The problem that the certificate files cannot be used. */
-    public static ReportedProblem unusable(String cause) {
-        return attention(
-                "the web certificate of " + ReportedProblem.NODE + " is unusable",
-                cause + ".",
-                step("After correcting the files", CHECK),
-                step("To use the cluster CA instead", REPLACE_OWN));
+    public static Problem unusable(String cause) {
+        return ProblemCode.CERTIFICATE_UNUSABLE
+                .here()
+                .with("error", cause)
+                .fixedBy(
+                        Fix.run(CHECK).when("when.corrected"),
+                        Fix.run(REPLACE_OWN).when("when.clusterCa"));
     }
 
     /** The problem that a certificate was due and could not be issued. */
-    public static ReportedProblem notIssued(String cause) {
-        return attention(
-                ReportedProblem.NODE + " cannot issue its web certificate",
-                cause + ".",
-                step("", RENEW));
-    }
-
-    private static Matter.Step step(String when, String command) {
-        return new Matter.Step(when, "", command);
-    }
-
-    private static ReportedProblem attention(String what, String cause, Matter.Step... steps) {
-        return new ReportedProblem(
-                new Matter(Matter.Level.ATTENTION, "", what, cause, List.of(steps)),
-                ReportedProblem.Impact.NONE);
+    public static Problem notIssued(String cause) {
+        return ProblemCode.CERTIFICATE_NOT_ISSUED
+                .here()
+                .with("error", cause)
+                .fixedBy(Fix.run(RENEW));
     }
 }

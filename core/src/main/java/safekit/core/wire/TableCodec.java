@@ -19,7 +19,9 @@ import safekit.core.bytes.Writer;
 import safekit.core.config.cluster.Names;
 import safekit.core.config.module.service.Mode;
 import safekit.core.farm.MemberTable;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.ProblemCodec;
 
 /**
  * Writes and reads what each node tells the others about its modules ({@link MemberTable}). A table
@@ -216,18 +218,22 @@ public final class TableCodec {
         return numbers;
     }
 
-    /** Writes the worst problems first. Once half the room is used, only summaries follow. */
-    private static void problems(Writer out, List<ReportedProblem> all, int room) {
+    /**
+     * Writes the acknowledgements, then the worst problems. Once half the room is used, only
+     * summaries follow.
+     */
+    private static void problems(Writer out, List<Problem> all, int room) {
         int limit = Math.min(room, PROBLEM_BYTES);
         var worstFirst = new ArrayList<>(all);
         worstFirst.sort(
-                Comparator.comparing(each -> each.matter().level(), Comparator.reverseOrder()));
+                Comparator.comparing((Problem each) -> each.code() != ProblemCode.ACKNOWLEDGED)
+                        .thenComparing(Problem::severity, Comparator.reverseOrder()));
         var lines = new ArrayList<String>();
         int used = 0;
-        for (ReportedProblem problem : worstFirst) {
-            String line = problem.print();
+        for (Problem problem : worstFirst) {
+            String line = ProblemCodec.print(problem);
             if (used + size(line) > limit / 2) {
-                line = problem.summary().print();
+                line = ProblemCodec.printSummary(problem);
             }
             if (used + size(line) <= limit) {
                 lines.add(line);
@@ -242,12 +248,12 @@ public final class TableCodec {
         return 2 + text.getBytes(StandardCharsets.UTF_8).length;
     }
 
-    private static List<ReportedProblem> problems(Reader in) throws Refused {
+    private static List<Problem> problems(Reader in) throws Refused {
         var lines = new ArrayList<String>();
         for (int count = in.u16("problems"); count > 0; count--) {
             lines.add(in.text("problem", PROBLEM_BYTES));
         }
-        return ReportedProblem.parseAll(lines);
+        return ProblemCodec.parseAll(lines);
     }
 
     private static void maintenance(Writer out, Map<String, String> all, int room) {
@@ -307,7 +313,7 @@ public final class TableCodec {
         Map<String, Integer> installed = version < 2 ? Map.of() : installed(in);
         Map<String, String> conditions = version < WITH_CONDITIONS ? Map.of() : conditions(in);
         Map<String, Long> editions = version < WITH_EDITIONS ? Map.of() : editions(in);
-        List<ReportedProblem> problems = version < WITH_PROBLEMS ? List.of() : problems(in);
+        List<Problem> problems = version < WITH_PROBLEMS ? List.of() : problems(in);
         Map<String, String> maintenance = version < WITH_MAINTENANCE ? Map.of() : maintenance(in);
         in.end("table");
         return new MemberTable(

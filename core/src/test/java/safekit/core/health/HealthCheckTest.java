@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import safekit.core.health.Fact.Kind;
+import safekit.core.problem.Language;
+import safekit.core.problem.ProblemCode;
 import safekit.core.status.ConfiguredProtection;
-import safekit.core.status.Matter;
 import safekit.core.status.ProtectionState;
-import safekit.core.status.ReportedProblem;
 
 class HealthCheckTest {
     private static final long GIB = 1L << 30;
@@ -33,8 +33,8 @@ class HealthCheckTest {
         var lines = new ArrayList<String>();
         for (CheckResult result : health.results()) {
             if (result.level() != CheckResult.Level.OK) {
-                lines.add(result.level() + " " + result.what());
-                result.steps().forEach(step -> lines.add(step.node() + "$ " + step.command()));
+                lines.add(result.level() + " " + result.what(Language.ENGLISH));
+                result.remedies().forEach(step -> lines.add(step.node() + "$ " + step.command()));
             }
         }
         return lines;
@@ -266,11 +266,10 @@ class HealthCheckTest {
 
     @Test
     void every_kind_of_fact_survives_the_codec_and_unknown_lines_are_skipped() {
-        var matter = new Matter(Matter.Level.ATTENTION, "db", "what", "cause", List.of());
+
         List<Fact> facts =
                 primary(
-                                new Fact.Problem(
-                                        new ReportedProblem(matter, ReportedProblem.Impact.NONE)),
+                                new Fact.Reported(ProblemCode.DEGRADED.here().in("db")),
                                 new Fact.StartObstacle("tab\tline\n\r%09"),
                                 volume("ext4", 1, 2),
                                 new Fact.Unmounted("/a/b", "/a"),

@@ -32,7 +32,7 @@ class HealthWatchTest {
     }
 
     private List<String> problems() {
-        return watch.problems().stream().map(each -> each.matter().what()).toList();
+        return watch.problems().stream().map(each -> each.what()).toList();
     }
 
     @Test
@@ -90,7 +90,7 @@ class HealthWatchTest {
         assertThat(isDue(0, SECOND, PRIM)).isTrue();
         watch.finished(failed, ofSeconds(0));
         assertThat(problems()).containsExactly(PENDING);
-        assertThat(watch.problems().getFirst().matter().cause()).endsWith("failed: detail");
+        assertThat(watch.problems().getFirst().cause()).endsWith("failed: detail");
         watch.finished(late, ofSeconds(1));
         assertThat(problems()).containsExactly(PENDING);
 

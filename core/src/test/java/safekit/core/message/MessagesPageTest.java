@@ -82,6 +82,10 @@ class MessagesPageTest {
     /** All texts in the sources. Values between them become places. */
     private static List<String> said() throws IOException {
         var said = new ArrayList<String>();
+        Files.readAllLines(
+                        ROOT.resolve(
+                                "core/src/main/resources/safekit/core/problem/texts.properties"))
+                .forEach(line -> said.add(line.replaceAll("\\{\\w+}", PLACE)));
         for (String source : sources()) {
             var text = new StringBuilder();
             int end = 0;
@@ -105,7 +109,16 @@ class MessagesPageTest {
 
     private static List<String> sources() throws IOException {
         var sources = new ArrayList<String>();
-        for (String part : List.of("core", "api", "linux", "replication", "node", "cli")) {
+        for (String part :
+                List.of(
+                        "core",
+                        "api",
+                        "linux",
+                        "replication",
+                        "node",
+                        "module",
+                        "safeadmin",
+                        "cli")) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(part).resolve("src/main/java"))) {
                 for (Path file : files.filter(each -> each.toString().endsWith(".java")).toList()) {
                     String code = COMMENT.matcher(Files.readString(file)).replaceAll("");

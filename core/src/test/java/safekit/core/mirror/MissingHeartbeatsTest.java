@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import safekit.core.generation.Tuple;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Impact;
 import safekit.core.status.StaleState;
 
 /** What status reports between the last heartbeat of a node and the heartbeat timeout. */
@@ -21,7 +21,7 @@ class MissingHeartbeatsTest {
     void the_data_is_not_safe_five_seconds_after_the_primary_lost_power() {
         var problems = StaleState.ofPeer("db", silentFor(Phase.SECONDARY, Duration.ofSeconds(5)));
         assertThat(problems).hasSize(1);
-        assertThat(problems.getFirst().impact()).isEqualTo(ReportedProblem.Impact.NOT_REPLICATED);
+        assertThat(problems.getFirst().impact()).isEqualTo(Impact.NOT_REPLICATED);
         assertThat(problems.getFirst().reportedBy("node2").what())
                 .matches("node2 has received no heartbeat from .* for 5 s");
     }

@@ -63,6 +63,19 @@ class MessagesTest {
     }
 
     @Test
+    void an_event_from_before_a_reboot_is_marked() {
+        var digest =
+                new Digest(
+                        events("", state("PRIM Ready")),
+                        List.of(),
+                        5000,
+                        "https://a/console/",
+                        NOW + 1);
+        assertThat(digest.title()).endsWith("PRIM Ready (delayed)");
+        assertThat(digest.text()).contains("PRIM Ready (delayed) |", "Console: https://a/console/");
+    }
+
+    @Test
     void a_heartbeat_that_came_back_is_not_the_cause_of_a_later_stop() {
         LogLine down = Message.HEARTBEAT_DOWN.line("flow");
         LogLine up = Message.HEARTBEAT_UP.line("flow");

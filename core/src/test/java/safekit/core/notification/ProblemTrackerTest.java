@@ -6,17 +6,22 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.config.module.service.Mode;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCodec;
+import safekit.core.problem.Severity;
+import safekit.core.status.Acknowledgement;
+import safekit.core.status.ApplicationProblems;
 import safekit.core.status.Condition;
 import safekit.core.status.Judgement;
-import safekit.core.status.Matter;
 import safekit.core.status.Member;
-import safekit.core.status.ReportedProblem;
+import safekit.core.status.ProblemPayload;
 
 /** Follows the real status of a pair, second by second, as one of its nodes does. */
 class ProblemTrackerTest {
@@ -31,7 +36,7 @@ class ProblemTrackerTest {
     private Set<String> alarmed = Set.of();
 
     private static Member member(
-            String node, ModuleState state, Substate substate, ReportedProblem... problems) {
+            String node, ModuleState state, Substate substate, Problem... problems) {
         var condition =
                 state == ModuleState.STOP
                         ? Condition.stopped(Condition.Copy.SAME, Condition.End.BY_ITSELF, "")
@@ -122,6 +127,109 @@ class ProblemTrackerTest {
     }
 
     @Test
+    void a_warning_that_turns_into_an_outage_is_not_resolved_and_the_subject_names_the_cause() {
+        Problem checker = ApplicationProblems.checkerDown("db", "tcp.db", "Connection refused");
+        Member stopped = member("node1", ModuleState.STOP, Substate.NotReady);
+        assertThat(pass(70, ALONE, stopped)).hasSize(1);
+
+        List<Notification> events =
+                pass(60, member("node2", ModuleState.STOP, Substate.NotReady, checker), stopped);
+        assertThat(events)
+                .hasSize(2)
+                .allMatch(each -> each.type().equals(Notification.OPENED) && each.urgent());
+        assertThat(events.getFirst().time()).isEqualTo(events.getLast().time());
+        List<ProblemPayload> open =
+                events.stream().map(each -> Objects.requireNonNull(each.problem())).toList();
+        assertThat(new Digest(events, open).title())
+                .isEqualTo(
+                        "node2: Problem: db: no node is primary: the module is stopped, because the checker tcp.db fails on node2: Connection refused");
+        assertThat(pass(5, PRIM, SECOND))
+                .hasSize(3)
+                .allMatch(each -> each.type().equals(Notification.RESOLVED));
+    }
+
+    @Test
+    void an_acknowledged_warning_is_neither_repeated_nor_resolved_until_it_gets_worse() {
+        Problem warning = ApplicationProblems.checkerDown("db", "tcp.db", "").reportedBy("node2");
+        Member failing = member("node2", ModuleState.PRIM, Substate.Ready, warning);
+        Member accepting =
+                member(
+                        "node1",
+                        ModuleState.SECOND,
+                        Substate.Ready,
+                        Acknowledgement.of(warning, "root", "known", 1, "noon"));
+        assertThat(pass(70, SECOND, failing)).hasSize(1);
+        time = time.plusDays(2);
+        assertThat(pass(70, accepting, failing)).isEmpty();
+        assertThat(
+                        pass(
+                                10,
+                                accepting,
+                                member(
+                                        "node2",
+                                        ModuleState.PRIM,
+                                        Substate.Ready,
+                                        warning.with(Severity.CRITICAL))))
+                .map(Notification::severity)
+                .containsExactly("critical");
+    }
+
+    @Test
+    void a_problem_that_becomes_critical_again_is_reported_again() {
+        Problem warning = ApplicationProblems.checkerDown("db", "tcp.db", "");
+        Member down =
+                member("node2", ModuleState.PRIM, Substate.Ready, warning.with(Severity.CRITICAL));
+        assertThat(pass(10, SECOND, down)).hasSize(1);
+        assertThat(pass(100, SECOND, member("node2", ModuleState.PRIM, Substate.Ready, warning)))
+                .isEmpty();
+        assertThat(pass(10, SECOND, down)).map(Notification::severity).containsExactly("critical");
+    }
+
+    @Test
+    void a_requested_stop_is_reported_only_after_a_day() {
+        var condition = Condition.stopped(Condition.Copy.OLD, Condition.End.ORDERED, "");
+        var stopped =
+                new Member(
+                        "node1",
+                        "",
+                        List.of(new Member.ConfiguredModule("db", Mode.MIRROR, condition)));
+        assertThat(pass(600, stopped, ALONE)).isEmpty();
+        time = time.plusDays(1);
+        assertThat(pass(1, stopped, ALONE)).hasSize(1);
+    }
+
+    @Test
+    void an_upgrade_does_not_resolve_what_the_earlier_version_has_reported() {
+        var stored =
+                new ProblemPayload(
+                        "warning",
+                        "db",
+                        "it is stopped on node1",
+                        "",
+                        List.of(),
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null);
+        tracked =
+                List.of(
+                        new ProblemTracker.Tracked(
+                                "ATTENTION db it is stopped on node1",
+                                time.toInstant().toEpochMilli(),
+                                "node2",
+                                stored,
+                                false,
+                                0));
+        assertThat(pass(100, member("node1", ModuleState.STOP, Substate.NotReady), ALONE))
+                .isEmpty();
+        assertThat(pass(5, SECOND, PRIM))
+                .map(Notification::type)
+                .containsExactly(Notification.RESOLVED);
+    }
+
+    @Test
     void another_node_reports_a_failing_target() {
         Member failing =
                 member(
@@ -136,7 +244,7 @@ class ProblemTrackerTest {
     @Test
     void the_secondary_reports_for_a_primary_that_cannot_send() {
         Member stopped = member("node1", ModuleState.STOP, Substate.NotReady);
-        ReportedProblem down = DeliveryProblems.notRunning("journalctl");
+        Problem down = DeliveryProblems.notRunning("journalctl");
         Member mute = member("node2", ModuleState.ALONE, Substate.Ready, down);
         var view = new StatusView(Judgement.of(self, List.of(stopped, mute), List.of()));
 
@@ -146,7 +254,7 @@ class ProblemTrackerTest {
     }
 
     @Test
-    void the_identity_ignores_amounts_but_not_names_and_addresses() {
+    void the_identity_of_an_older_nodes_problem_ignores_amounts_but_not_names_and_addresses() {
         assertThat(key("the disk of node1 has hung for 59 s, 3.5 GB left (7 %) since 2026-12-01"))
                 .isEqualTo(
                         key(
@@ -157,7 +265,7 @@ class ProblemTrackerTest {
     }
 
     private static String key(String what) {
-        var matter = new Matter(Matter.Level.ATTENTION, "db", what, "", List.of());
+        var matter = ProblemCodec.uncoded(what, "").in("db");
         var report = Judgement.of("node2", List.of(SECOND, PRIM), List.of(matter));
         return new StatusView(report).problems().getFirst().key();
     }

@@ -21,7 +21,7 @@ class CommitStateTest {
         return new Member(node, "", List.of(module));
     }
 
-    private static StatusReport report(Member first) {
+    private static Verdict report(Member first) {
         return Judgement.of("node2", List.of(first, SECONDARY), List.of());
     }
 
@@ -35,7 +35,7 @@ class CommitStateTest {
                         "db: commit=\"sync\", 5 KiB in flight, oldest change 3 ms ago.",
                         "",
                         "All is well.");
-        StatusReport.Line withoutPrimary =
+        Verdict.Line withoutPrimary =
                 report(new Member("node1", "it is off", List.of())).modules().getFirst();
         assertThat(withoutPrimary.data()).isEqualTo("synced data safe on both nodes");
         assertThat(withoutPrimary.safe()).isTrue();

@@ -10,6 +10,7 @@ import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.config.module.service.Mode;
+import safekit.core.problem.Problem;
 import safekit.core.status.Condition.Copy;
 import safekit.core.status.Condition.End;
 
@@ -23,7 +24,7 @@ class JudgementTest {
 
     @Test
     void all_is_well() {
-        StatusReport report = mirror(PRIM, SECOND);
+        Verdict report = mirror(PRIM, SECOND);
         assertThat(report.exitCode()).isZero();
         assertThat(report.text())
                 .containsExactly(
@@ -35,7 +36,7 @@ class JudgementTest {
 
     @Test
     void the_secondary_was_stopped_by_an_administrator() {
-        StatusReport report = mirror(ALONE, Condition.stopped(Copy.SAME, End.ORDERED, ""));
+        Verdict report = mirror(ALONE, Condition.stopped(Copy.SAME, End.ORDERED, ""));
         assertThat(report.exitCode()).isEqualTo(1);
         assertThat(report.text())
                 .containsExactly(
@@ -44,7 +45,8 @@ class JudgementTest {
                         "",
                         "db: it is stopped on node2.",
                         "  An administrator stopped it.",
-                        "    on node2:  safekit start -m db");
+                        "    on node2:  safekit start -m db",
+                        "  [STOPPED_ON_REQUEST, warning; manual: problems.md]");
     }
 
     @Test
@@ -52,7 +54,7 @@ class JudgementTest {
         for (Condition secondary :
                 List.of(SECOND, runs(ModuleState.SECOND, Substate.Transient, Copy.MIXED))) {
             for (Condition primary : List.of(PRIM, ALONE)) {
-                StatusReport report = mirror(primary, secondary);
+                Verdict report = mirror(primary, secondary);
                 assertThat(report.exitCode() == 0).isEqualTo(report.modules().getFirst().safe());
             }
         }
@@ -70,8 +72,8 @@ class JudgementTest {
                 .isEqualTo("It stopped: prim refused.");
         Condition refused = Condition.startRefused(Copy.SAME, "/srv/data is missing");
         for (Condition other : List.of(ALONE, waits(Copy.SAME), Condition.shutDown(Copy.SAME))) {
-            assertThat(mirror(other, refused).matters())
-                    .extracting(Matter::cause)
+            assertThat(mirror(other, refused).problems())
+                    .extracting(Problem::cause)
                     .contains(
                             "Its automatic start was refused and is retried: /srv/data is missing.")
                     .noneMatch(cause -> cause.contains("administrator"));
@@ -80,7 +82,7 @@ class JudgementTest {
 
     @Test
     void the_secondary_ended_by_itself() {
-        StatusReport report =
+        Verdict report =
                 mirror(ALONE, Condition.stopped(Copy.SAME, End.BY_ITSELF, "/srv/data is a link"));
         assertThat(only(report).cause()).isEqualTo("It stopped unexpectedly: /srv/data is a link.");
         assertThat(commands(report)).containsExactly("node2: log", "node2: start");
@@ -94,7 +96,7 @@ class JudgementTest {
                         Copy.MIXED,
                         -1,
                         "");
-        StatusReport report = mirror(ALONE.withPercent(42), copying);
+        Verdict report = mirror(ALONE.withPercent(42), copying);
         assertThat(report.members())
                 .extracting(member -> member.modules().getFirst().condition())
                 .containsExactly(ALONE, copying.withPercent(42));
@@ -108,7 +110,7 @@ class JudgementTest {
 
     @Test
     void both_serve() {
-        StatusReport report = mirror(ALONE, ALONE);
+        Verdict report = mirror(ALONE, ALONE);
         assertThat(report.exitCode()).isEqualTo(4);
         assertThat(report.modules().getFirst().serving()).containsExactly("node1", "node2");
         assertThat(only(report).what()).isEqualTo("split brain: node1 and node2 are both primary");
@@ -116,7 +118,7 @@ class JudgementTest {
 
     @Test
     void both_wait_for_the_first_order() {
-        StatusReport report = mirror(waits(Copy.NEW), waits(Copy.NEW));
+        Verdict report = mirror(waits(Copy.NEW), waits(Copy.NEW));
         assertThat(report.exitCode()).isEqualTo(4);
         assertThat(only(report).what())
                 .isEqualTo("no node is primary: the first primary has not been chosen");
@@ -125,7 +127,7 @@ class JudgementTest {
 
     @Test
     void both_wait_after_a_split_brain() {
-        StatusReport report = mirror(waits(Copy.GOOD), waits(Copy.GOOD));
+        Verdict report = mirror(waits(Copy.GOOD), waits(Copy.GOOD));
         assertThat(only(report).what())
                 .isEqualTo("no node is primary: node1 and node2 were stopped during a split brain");
         assertThat(commands(report)).containsExactly("node1: log", ": stop", ": prim");
@@ -133,8 +135,7 @@ class JudgementTest {
 
     @Test
     void the_node_with_newer_data_is_stopped() {
-        StatusReport report =
-                mirror(waits(Copy.OLD), Condition.stopped(Copy.GOOD, End.ORDERED, ""));
+        Verdict report = mirror(waits(Copy.OLD), Condition.stopped(Copy.GOOD, End.ORDERED, ""));
         assertThat(report.exitCode()).isEqualTo(4);
         assertThat(report.modules().getFirst().data()).isEqualTo("newest on node2");
         assertThat(commands(report)).containsExactly("node2: start");
@@ -142,31 +143,33 @@ class JudgementTest {
 
     @Test
     void the_node_with_newer_data_is_silent() {
-        StatusReport report = mirror(waits(Copy.SAME), null);
+        Verdict report = mirror(waits(Copy.SAME), null);
         assertThat(report.exitCode()).isEqualTo(4);
         assertThat(report.text())
                 .containsExactly(
                         "MODULE  KIND    SERVED BY  DATA",
                         "db      mirror  not known  not known",
                         "",
+                        "node2 is unreachable.",
+                        "  Check that it is powered on, that its network is up and that safeadmin is",
+                        "  running.",
+                        "    on node2:  safekit status",
+                        "  [NODE_UNREACHABLE, warning; manual: problems.md]",
+                        "As a result:",
                         "db: no reachable node is primary: node1 is waiting for node2.",
                         "  node2 may have newer data, so bring it back first.",
                         "  Only if the data of node2 is permanently lost:",
                         "    here:  safekit stop -m db",
                         "    here:  safekit prim -m db",
-                        "",
-                        "node2 is unreachable.",
-                        "  Check that it is powered on, that its network is up and that safeadmin is",
-                        "  running.",
-                        "    on node2:  safekit status");
+                        "  [WAITING_FOR_PEER, critical; manual: problems.md]");
     }
 
     @Test
     void the_other_node_is_silent_and_this_one_serves() {
-        StatusReport report = mirror(ALONE, null);
+        Verdict report = mirror(ALONE, null);
         assertThat(report.exitCode()).isEqualTo(1);
-        assertThat(report.matters())
-                .extracting(Matter::what)
+        assertThat(report.problems())
+                .extracting(Problem::what)
                 .containsExactly("node2 is unreachable", "only node1 has the newest data");
     }
 
@@ -185,7 +188,7 @@ class JudgementTest {
     @Test
     void stopped_on_purpose_everywhere() {
         Condition stopped = Condition.stopped(Copy.SAME, End.ORDERED, "");
-        StatusReport report = mirror(stopped, stopped);
+        Verdict report = mirror(stopped, stopped);
         assertThat(report.exitCode()).isEqualTo(1);
         assertThat(report.modules().getFirst().data()).isEqualTo("safe on both nodes");
         assertThat(only(report).cause()).isEqualTo("An administrator stopped it.");
@@ -194,7 +197,7 @@ class JudgementTest {
 
     @Test
     void never_started() {
-        StatusReport report = mirror(NEVER_RAN, NEVER_RAN);
+        Verdict report = mirror(NEVER_RAN, NEVER_RAN);
         assertThat(report.exitCode()).isEqualTo(1);
         assertThat(report.modules().getFirst().data()).isEqualTo("none yet");
         assertThat(commands(report)).containsExactly(": prim", ": start");
@@ -208,7 +211,7 @@ class JudgementTest {
 
     @Test
     void a_farm_misses_a_node() {
-        StatusReport report =
+        Verdict report =
                 Judgement.of(
                         "node1",
                         List.of(
@@ -230,7 +233,7 @@ class JudgementTest {
         var old =
                 new Member(
                         "node2", "", List.of(new Member.ConfiguredModule("db", Mode.MIRROR, null)));
-        StatusReport report =
+        Verdict report =
                 Judgement.of(
                         "node1", List.of(member("node1", "db", Mode.MIRROR, PRIM), old), List.of());
         assertThat(only(report).what()).isEqualTo("node2 does not report the state of the module");
@@ -238,7 +241,7 @@ class JudgementTest {
 
     @Test
     void asked_on_a_node_without_the_module() {
-        StatusReport report =
+        Verdict report =
                 Judgement.of(
                         "node3",
                         List.of(
@@ -254,7 +257,7 @@ class JudgementTest {
         assertThat(Judgement.withoutCluster(false).exitCode()).isEqualTo(1);
         assertThat(Judgement.withoutCluster(false).text()).contains("    safekit init");
         assertThat(Judgement.withoutCluster(true).text()).contains("    safekit cluster config");
-        StatusReport report =
+        Verdict report =
                 Judgement.of("node1", List.of(new Member("node1", "", List.of())), List.of());
         assertThat(only(report).what()).isEqualTo("No module is configured");
         assertThat(report.text()).contains("    safekit init");
@@ -266,7 +269,7 @@ class JudgementTest {
         var members =
                 List.of(new Member("node1", "", List.of(db)), new Member("node2", "", List.of()));
         assertThat(Judgement.of("node2", members, List.of()).text())
-                .endsWith(
+                .containsSequence(
                         "    on node1:  safekit -H node1,node2 -E db",
                         "    here:  safekit second -m db");
     }
@@ -292,9 +295,9 @@ class JudgementTest {
         all.add(null);
         for (Condition one : all) {
             for (Condition other : all) {
-                StatusReport report = mirror(one, other);
+                Verdict report = mirror(one, other);
                 boolean well = report.exitCode() == 0;
-                assertThat(well).as("%s %s", one, other).isEqualTo(report.matters().isEmpty());
+                assertThat(well).as("%s %s", one, other).isEqualTo(report.problems().isEmpty());
                 assertThat(report.text())
                         .as("%s %s", one, other)
                         .allMatch(line -> line.length() <= 80);
@@ -324,7 +327,7 @@ class JudgementTest {
         var web =
                 new Member.ConfiguredModule(
                         "web", Mode.FARM, Condition.stopped(Copy.NONE, End.BY_ITSELF, "crash"));
-        StatusReport all =
+        Verdict all =
                 Judgement.of(
                         "node1",
                         List.of(
@@ -334,15 +337,15 @@ class JudgementTest {
                         List.of());
 
         assertThat(Judgement.limitedTo("db", all).text()).isEqualTo(mirror(PRIM, SECOND).text());
-        StatusReport farm = Judgement.limitedTo("web", all);
-        assertThat(farm.modules()).extracting(StatusReport.Line::module).containsExactly("web");
-        assertThat(farm.matters()).isEqualTo(all.matters()).hasSize(2);
+        Verdict farm = Judgement.limitedTo("web", all);
+        assertThat(farm.modules()).extracting(Verdict.Line::module).containsExactly("web");
+        assertThat(farm.problems()).isEqualTo(all.problems()).hasSize(2);
         assertThat(farm.exitCode()).isEqualTo(4);
     }
 
     @Test
     void a_report_for_one_mirror_includes_its_unreachable_node() {
-        StatusReport all = mirror(ALONE, null);
+        Verdict all = mirror(ALONE, null);
         assertThat(Judgement.limitedTo("db", all)).isEqualTo(all);
     }
 
@@ -359,7 +362,7 @@ class JudgementTest {
     }
 
     /** The report for a mirror. A null condition is a silent node. */
-    private static StatusReport mirror(@Nullable Condition one, @Nullable Condition other) {
+    private static Verdict mirror(@Nullable Condition one, @Nullable Condition other) {
         return Judgement.of(
                 "node1",
                 List.of(
@@ -376,15 +379,15 @@ class JudgementTest {
                         node, "", List.of(new Member.ConfiguredModule(module, mode, condition)));
     }
 
-    private static Matter only(StatusReport report) {
-        assertThat(report.matters()).hasSize(1);
-        return report.matters().getFirst();
+    private static Problem only(Verdict report) {
+        assertThat(report.problems()).hasSize(1);
+        return report.problems().getFirst();
     }
 
     /** The commands that the report advises, such as {@code node2: start}. */
-    private static List<String> commands(StatusReport report) {
-        return report.matters().stream()
-                .flatMap(matter -> matter.steps().stream())
+    private static List<String> commands(Verdict report) {
+        return report.problems().stream()
+                .flatMap(problem -> problem.remedies().stream())
                 .map(
                         step ->
                                 step.node()

@@ -9,6 +9,8 @@ import safekit.core.base.ModuleState;
 import safekit.core.base.Obstacle;
 import safekit.core.base.Substate;
 import safekit.core.config.module.service.Mode;
+import safekit.core.problem.Problem;
+import safekit.core.problem.Severity;
 import safekit.core.status.Condition.Copy;
 import safekit.core.status.Condition.End;
 
@@ -24,9 +26,9 @@ class ObstacleTest {
                         running(ModuleState.SECOND, Substate.Ready),
                         Condition.stopped(Copy.SAME, End.ORDERED, ""))) {
             List<Member> members = List.of(member("node1", other), member("node2", blocked));
-            List<Matter> problems = Judgement.of("node1", members, List.of()).matters();
+            List<Problem> problems = Judgement.of("node1", members, List.of()).problems();
             assertThat(problems).hasSize(1);
-            assertThat(problems.getFirst().level()).isEqualTo(Matter.Level.DOWN);
+            assertThat(problems.getFirst().severity()).isEqualTo(Severity.CRITICAL);
             assertThat(problems.getFirst().what()).isEqualTo("node2 cannot start the application");
             assertThat(problems.getFirst().cause()).startsWith("Mount failed: no device.");
         }

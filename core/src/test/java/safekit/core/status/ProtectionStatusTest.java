@@ -9,6 +9,10 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import safekit.core.config.module.service.Mode;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Severity;
+import safekit.core.problem.Suspension;
 import safekit.core.status.ProtectionState.Kind;
 
 /** How {@code safekit status} shows the protection against split brain, and what it advises. */
@@ -32,11 +36,11 @@ class ProtectionStatusTest {
         return new Member(node, Member.NO_HEARTBEAT, List.of());
     }
 
-    private static StatusReport report(Member... members) {
+    private static Verdict report(Member... members) {
         return Judgement.of("node3", List.of(members), List.of());
     }
 
-    private static StatusReport pair(String first, String second, Member third) {
+    private static Verdict pair(String first, String second, Member third) {
         return report(
                 member("node1", "PRIM Ready" + first),
                 member("node2", "SECOND Ready" + second),
@@ -44,12 +48,12 @@ class ProtectionStatusTest {
     }
 
     /** The headline and the commands of the module's problems. */
-    private static List<String> advice(StatusReport report) {
+    private static List<String> advice(Verdict report) {
         var lines = new ArrayList<String>();
-        for (Matter matter : report.matters()) {
-            if (matter.module().equals("db")) {
-                lines.add(matter.what());
-                matter.steps().forEach(step -> lines.add(step.node() + "$ " + step.command()));
+        for (Problem problem : report.problems()) {
+            if (problem.module().equals("db")) {
+                lines.add(problem.what());
+                problem.remedies().forEach(step -> lines.add(step.node() + "$ " + step.command()));
             }
         }
         return lines;
@@ -79,8 +83,8 @@ class ProtectionStatusTest {
 
     @Test
     void an_unreachable_arbiter_prevents_failover_but_cannot_be_primary() {
-        StatusReport report = pair(DOWN, DOWN, off("node3"));
-        assertThat(report.level()).isEqualTo(Matter.Level.ATTENTION);
+        Verdict report = pair(DOWN, DOWN, off("node3"));
+        assertThat(report.severity()).isEqualTo(Severity.WARNING);
         assertThat(report.modules().getFirst().known()).isTrue();
         assertThat(advice(report))
                 .containsExactly(
@@ -161,18 +165,19 @@ class ProtectionStatusTest {
     @Test
     void a_drained_farm_node_is_not_told_to_start() {
         var drain =
-                new ReportedProblem(
-                        new Matter(Matter.Level.ATTENTION, "", "{node} is drained", "", List.of()),
-                        ReportedProblem.Impact.NONE,
-                        new Suspension(Suspension.DRAIN, 1, 0, "root", ""));
+                ProblemCode.NODE_DRAINED
+                        .here()
+                        .with("author", "root")
+                        .with("time", "noon")
+                        .with(new Suspension(Suspension.DRAIN, 1, 0, "root", ""));
         var up = new Member.ConfiguredModule("db", Mode.FARM, condition("UP Ready"));
         var stopped =
                 new Member.ConfiguredModule(
                         "db", Mode.FARM, condition("STOP NotReady;end=ORDERED"));
-        StatusReport report =
+        Verdict report =
                 report(
                         new Member("node1", "", List.of(up)),
                         new Member("node2", "", List.of(stopped), List.of(drain)));
-        assertThat(report.matters()).extracting(Matter::what).containsExactly("node2 is drained");
+        assertThat(report.problems()).extracting(Problem::what).containsExactly("node2 is drained");
     }
 }

@@ -9,15 +9,18 @@ import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.config.module.service.Mode;
-import safekit.core.status.Matter.Level;
-import safekit.core.status.ReportedProblem.Impact;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Impact;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCodec;
+import safekit.core.problem.Severity;
 
 /** How the problems that nodes report change the status of an otherwise healthy mirror. */
 class ReportedProblemTest {
     @Test
     void a_stopped_application_is_served_by_nobody() {
-        var stopped = problem(Level.DOWN, "redis is down on {node}", Impact.NOT_SERVING);
-        StatusReport report = status(List.of(stopped), List.of());
+        var stopped = problem(Severity.CRITICAL, "redis is down on {node}", Impact.NOT_SERVING);
+        Verdict report = status(List.of(stopped), List.of());
         assertThat(report.exitCode()).isEqualTo(4);
         assertThat(report.text())
                 .containsExactly(
@@ -25,7 +28,8 @@ class ReportedProblemTest {
                         "db      mirror  nobody     safe on both nodes",
                         "",
                         "db: redis is down on node1.",
-                        "    on node1:  safekit log -m db");
+                        "    on node1:  safekit log -m db",
+                        "  [OTHER, critical; manual: problems.md]");
     }
 
     @Test
@@ -37,7 +41,7 @@ class ReportedProblemTest {
                         -1,
                         "");
         var farm = List.of(new Member.ConfiguredModule("db", Mode.FARM, up));
-        var stopped = List.of(problem(Level.ATTENTION, "down on {node}", Impact.NOT_SERVING));
+        var stopped = List.of(problem(Severity.WARNING, "down on {node}", Impact.NOT_SERVING));
         var first = new Member("node1", "", farm, stopped);
         var one = List.of(first, new Member("node2", "", farm));
         var all = List.of(first, new Member("node2", "", farm, stopped));
@@ -47,54 +51,41 @@ class ReportedProblemTest {
 
     @Test
     void data_that_is_not_replicated_is_not_safe() {
-        var hangs = problem(Level.ATTENTION, "writes hang on {node}", Impact.NOT_REPLICATED);
-        StatusReport.Line line = status(List.of(), List.of(hangs)).modules().getFirst();
+        var hangs = problem(Severity.WARNING, "writes hang on {node}", Impact.NOT_REPLICATED);
+        Verdict.Line line = status(List.of(), List.of(hangs)).modules().getFirst();
         assertThat(line.safe()).isFalse();
         assertThat(line.data()).isEqualTo("not safe");
     }
 
     @Test
     void a_notice_of_both_nodes_is_shown_once_and_all_is_still_well() {
-        var notice = List.of(problem(Level.WELL, "a notice", Impact.NONE));
-        StatusReport report = status(notice, notice);
+        var notice = List.of(problem(Severity.NOTICE, "a notice", Impact.NONE));
+        Verdict report = status(notice, notice);
         assertThat(report.exitCode()).isZero();
         assertThat(report.text())
                 .containsOnlyOnce("db: a notice.")
-                .endsWith("    here:  safekit log -m db", "", "All is well.");
-    }
-
-    @Test
-    void control_characters_cannot_add_fields_or_lines() {
-        var sent = problem(Level.DOWN, "a\tb\nc\033d", Impact.NOT_SERVING);
-        assertThat(ReportedProblem.parse(sent.print()))
-                .isEqualTo(problem(Level.DOWN, "a b c d", Impact.NOT_SERVING));
-    }
-
-    @Test
-    void a_suspension_is_one_last_field_which_earlier_versions_skip() {
-        var plain = problem(Level.ATTENTION, "in maintenance", Impact.NONE);
-        var sent = plain.about(new Suspension("maintenance", 60, 120, "alice", "disks; fans"));
-        assertThat(ReportedProblem.parse(sent.print())).isEqualTo(sent);
-        assertThat(sent.print())
-                .isEqualTo(plain.print() + "\tsuspension=maintenance;60;120;alice;disks; fans");
-        assertThat(ReportedProblem.parse(plain.print() + "\tlater=1")).isEqualTo(plain);
+                .contains("    here:  safekit log -m db")
+                .endsWith("", "All is well.");
     }
 
     @Test
     void a_member_is_read_back_and_unknown_lines_are_skipped() {
-        var stopped = problem(Level.DOWN, "redis is down", Impact.NOT_SERVING);
+        var stopped = problem(Severity.CRITICAL, "redis is down", Impact.NOT_SERVING);
         Member member = member("node1", ModuleState.PRIM, List.of(stopped));
         var lines = new ArrayList<>(MemberText.print(member));
         lines.add("later=1");
         assertThat(MemberText.parse("node1", lines)).isEqualTo(member);
     }
 
-    private static ReportedProblem problem(Level level, String what, Impact impact) {
-        var step = new Matter.Step("", "safekit log -m db");
-        return new ReportedProblem(new Matter(level, "db", what, "", List.of(step)), impact);
+    private static Problem problem(Severity level, String what, Impact impact) {
+        return ProblemCodec.uncoded(what, "")
+                .in("db")
+                .with(level)
+                .with(impact)
+                .fixedBy(Fix.run("safekit log -m db"));
     }
 
-    private static StatusReport status(List<ReportedProblem> first, List<ReportedProblem> second) {
+    private static Verdict status(List<Problem> first, List<Problem> second) {
         return Judgement.of(
                 "node2",
                 List.of(
@@ -103,7 +94,7 @@ class ReportedProblemTest {
                 List.of());
     }
 
-    private static Member member(String node, ModuleState state, List<ReportedProblem> problems) {
+    private static Member member(String node, ModuleState state, List<Problem> problems) {
         var shown = new DisplayState(state, Substate.Ready);
         var condition = Condition.running(shown, Condition.Copy.GOOD, -1, "");
         var module = new Member.ConfiguredModule("db", Mode.MIRROR, condition);

@@ -9,19 +9,22 @@ import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.config.module.service.Mode;
 import safekit.core.maintenance.Reports;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCodec;
+import safekit.core.problem.Suspension;
 
 /** The primary is gone, and the secondary waits because an administrator has suspended failover. */
 class SuspendedFailoverTest {
     private static final String OLD_DATA = "rfs_notuptodate_server";
     private static final Reports REPORTS = new Reports(Long::toString);
 
-    private static ReportedProblem maintenance(String module) {
-        var matter = new Matter(Matter.Level.ATTENTION, module, "in maintenance", "", List.of());
-        return new ReportedProblem(matter, ReportedProblem.Impact.NONE)
-                .about(new Suspension(Suspension.MAINTENANCE, 1, 2, "root", ""));
+    private static Problem maintenance(String module) {
+        return ProblemCodec.uncoded("in maintenance", "")
+                .in(module)
+                .with(new Suspension(Suspension.MAINTENANCE, 1, 2, "root", ""));
     }
 
-    private static String cause(String rule, ReportedProblem problem) {
+    private static String cause(String rule, Problem problem) {
         var state = new DisplayState(ModuleState.WAIT, Substate.NotReady);
         var copy = rule.equals(OLD_DATA) ? Condition.Copy.SAME : Condition.Copy.NONE;
         var db =
@@ -31,7 +34,7 @@ class SuspendedFailoverTest {
                 List.of(
                         new Member("node1", Member.NO_HEARTBEAT, List.of()),
                         new Member("node2", "", List.of(db), List.of(problem)));
-        return Judgement.of("node2", members, List.of()).matters().getFirst().cause();
+        return Judgement.of("node2", members, List.of()).problems().getFirst().cause();
     }
 
     @Test

@@ -8,7 +8,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import safekit.core.mirror.Command;
 import safekit.core.mirror.Order;
-import safekit.core.status.Matter;
+import safekit.core.problem.Fix;
 import safekit.core.volume.WrongVolume.Mark;
 
 class WrongVolumeTest {
@@ -43,8 +43,8 @@ class WrongVolumeTest {
         WrongVolume wrong =
                 WrongVolume.check("/my data/pg", Mark.MISSING, "/", Set.of("/"), fstab)
                         .orElseThrow();
-        assertThat(wrong.problem("db", false).matter().steps())
-                .map(Matter.Step::command)
+        assertThat(wrong.problem("db", false).remedies())
+                .map(Fix::command)
                 .containsExactly("mount '/my data'", "mount '/my data/pg'", "safekit start -m db");
     }
 

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import safekit.core.status.Matter;
+import safekit.core.problem.Problem;
 
 class CertificateRulesTest {
     private static final Instant NOW = Instant.parse("2027-01-01T00:00:00Z");
@@ -23,7 +23,7 @@ class CertificateRulesTest {
                 List.of(names));
     }
 
-    private static Matter problem(CertificateFacts... chain) {
+    private static Problem problem(CertificateFacts... chain) {
         return requireNonNull(CertificateRules.problem(List.of(chain), NOW)).reportedBy("n1");
     }
 
@@ -77,17 +77,17 @@ class CertificateRulesTest {
     void status_warns_30_days_before_the_expiry() {
         assertThat(CertificateRules.problem(List.of(issued(CLUSTER, -368, 30), CA), NOW)).isNull();
 
-        Matter soon = problem(issued(CLUSTER, -369, 29), CA);
+        Problem soon = problem(issued(CLUSTER, -369, 29), CA);
         assertThat(soon.what())
                 .isEqualTo("the web certificate of n1 expires on 2027-01-30 00:00 UTC");
-        assertThat(soon.steps().getFirst().command()).isEqualTo("safekit certificate renew");
+        assertThat(soon.remedies().getFirst().command()).isEqualTo("safekit certificate renew");
     }
 
     @Test
     void status_reports_the_worst_certificate_of_the_chain() {
-        Matter expired = problem(issued(CLUSTER, -369, 29), issued(CLUSTER, -9, -1));
+        Problem expired = problem(issued(CLUSTER, -369, 29), issued(CLUSTER, -9, -1));
         assertThat(expired.what()).startsWith("the CA of the web certificate of n1 expired on");
-        assertThat(expired.steps().getFirst().command()).endsWith("--new-ca");
+        assertThat(expired.remedies().getFirst().command()).endsWith("--new-ca");
 
         assertThat(problem(issued(CLUSTER, 1, 99)).cause()).contains("clock");
         assertThat(problem(issued("CN=Company", -9, -1)).cause()).contains("cannot renew");

@@ -70,7 +70,8 @@ class ChainTest {
         List<Chain.Line> chain =
                 from(
                         20,
-                        trace("SECONDARY: the primary is silent: claims its role"),
+                        trace(
+                                "SECONDARY: the primary has stopped answering, so a failover is prepared"),
                         Message.HEARTBEAT_DOWN.line("default"),
                         Message.REMOTE_STATE.line("UNKNOWN Unknown"),
                         Message.ALONE_NO_HEARTBEAT.line(),
@@ -87,7 +88,7 @@ class ChainTest {
                 .isEqualTo(
                         """
                         Why web is ALONE Ready on this node:
-                          2026-12-17 08:00:20.000000  This node decided: the primary is silent: claims its role.
+                          2026-12-17 08:00:20.000000  This node decided: the primary has stopped answering, so a failover is prepared.
                           2026-12-17 08:00:21.000000  The heartbeat default was lost.
                           2026-12-17 08:00:22.000000  The other node was UNKNOWN Unknown.
                           2026-12-17 08:00:23.000000  The other node is not heard any more, so this node takes over.

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -23,8 +24,11 @@ import safekit.core.bytes.Refused;
 import safekit.core.bytes.Seeds;
 import safekit.core.config.module.service.Mode;
 import safekit.core.farm.MemberTable;
-import safekit.core.status.Matter;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Impact;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCodec;
+import safekit.core.problem.Severity;
 import safekit.core.wire.TableCodec.Part;
 
 class TableCodecTest {
@@ -230,17 +234,24 @@ class TableCodecTest {
 
     @Test
     void problems_come_back_and_too_many_are_summarized_worst_first() throws Refused {
-        var problems = new ArrayList<ReportedProblem>();
+        var problems = new ArrayList<Problem>();
         for (int i = 0; i < 500; i++) {
-            var step = new Matter.Step("", "", "echo " + "\u00e9".repeat(300));
-            var level = i == 499 ? Matter.Level.DOWN : Matter.Level.ATTENTION;
-            var matter = new Matter(level, "db", "problem " + i, "", List.of(step));
-            problems.add(new ReportedProblem(matter, ReportedProblem.Impact.NOT_SERVING));
+            var step = Fix.run("echo " + "\u00e9".repeat(300));
+            var level = i == 499 ? Severity.CRITICAL : Severity.WARNING;
+            problems.add(
+                    ProblemCodec.uncoded("problem " + i, "")
+                            .in("db")
+                            .with(level)
+                            .with(Impact.NOT_SERVING)
+                            .fixedBy(step));
         }
         MemberTable table = table(new Random(5), 2).problems(problems);
-        List<ReportedProblem> read = TableCodec.join("node1", TableCodec.split(table)).problems();
+        List<Problem> read = TableCodec.join("node1", TableCodec.split(table)).problems();
         assertThat(read).startsWith(problems.getLast(), problems.getFirst());
-        assertThat(read).contains(problems.get(50).summary());
+        assertThat(read)
+                .contains(
+                        Objects.requireNonNull(
+                                ProblemCodec.parse(ProblemCodec.printSummary(problems.get(50)))));
     }
 
     @Test

@@ -20,9 +20,9 @@ import safekit.lab.host.Await;
 import safekit.lab.product.Node;
 
 /**
- * The delivered modules for PostgreSQL, MariaDB and nginx (docs/manual/applications.md) work with the real
- * programs. As an administrator does, the tests adapt only addresses and directories, and here the
- * timeout of the heartbeats.
+ * The delivered modules for PostgreSQL, MariaDB and nginx (docs/manual/applications.md) work with
+ * the real programs. As an administrator does, the tests adapt only addresses and directories, and
+ * here the timeout of the heartbeats.
  */
 @Tag("slow")
 class ApplicationTemplatesTest extends OnServers {

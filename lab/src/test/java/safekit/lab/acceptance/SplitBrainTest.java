@@ -102,7 +102,7 @@ class SplitBrainTest extends OnTwoNodes {
         pair.nodes().forEach(node -> node.stop().becomes("STOP NotReady"));
         pair.lab().heal();
         for (var node : pair.nodes()) {
-            node.start().logged("This server and <node> have both served alone<advice>");
+            node.start().logged("Unresolved split brain with <node>:<advice>");
         }
         Await.until(
                 "status says it too",

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.replication.Rfs;
 import safekit.core.mirror.Event;
 import safekit.core.mirror.MirrorState;
+import safekit.core.problem.Problem;
 import safekit.core.status.DiskProblems;
-import safekit.core.status.ReportedProblem;
 import safekit.node.problem.ProblemBoard;
 import safekit.replication.DiskProbe;
 
@@ -35,7 +35,7 @@ final class DiskWatch {
     /** Called in each turn. */
     void turned(MirrorState state) {
         DiskProbe.Write write = probe.flatMap(DiskProbe::pending).orElse(null);
-        var found = new ArrayList<ReportedProblem>();
+        var found = new ArrayList<Problem>();
         if (write == null && pending != null) {
             loop.raise(Event.DiskResponded::new);
         } else if (write != null && !write.equals(pending)) {

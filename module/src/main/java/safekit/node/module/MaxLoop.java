@@ -1,11 +1,14 @@
 package safekit.node.module;
 
+import static safekit.core.problem.Text.phrase;
+
 import java.io.IOException;
 import safekit.core.config.module.service.Service;
 import safekit.core.failover.LoopCounter;
 import safekit.core.failover.LoopLimit;
 import safekit.core.maxloop.LoopGate;
 import safekit.core.mirror.Order;
+import safekit.core.problem.Text;
 import safekit.node.module.report.ResourceBoard;
 import safekit.node.store.KeptLoopCounter;
 
@@ -54,6 +57,16 @@ final class MaxLoop {
     /** Does {@code checkloop}: whether the limit is reached. */
     boolean limitReached() {
         return counter.limitReached(now(), limit);
+    }
+
+    /** A sentence about the automatic restarts so far; empty if there was none. */
+    Text restarts() {
+        return counter.count() == 0
+                ? Text.EMPTY
+                : phrase(
+                        "application.restarts",
+                        Math.min(counter.count(), limit.maxloop()),
+                        limit.maxloop());
     }
 
     /** Does {@code resetloop}. */

@@ -325,6 +325,14 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
         hardware.tell(System.nanoTime());
         disk.turned(state);
         parts.problems().replace("heartbeats", StaleState.ofPeer(parts.home().name(), state));
+        parts.problems()
+                .replace(
+                        "networks",
+                        StaleState.ofNetworks(parts.home().name(), state, parts.board()::value));
+        parts.problems()
+                .replace(
+                        "failover",
+                        failovers.problems(parts.home().name(), state, System.nanoTime()));
         evaluate();
         orders.follow(parts);
         parts.turned(state.shown(), ScriptTable.Options.MIRROR);

@@ -46,6 +46,7 @@ final class ModuleParts {
     private final ResourceStore store;
     private final ResourceBoard board;
     private final ProblemBoard problems = new ProblemBoard();
+    private final ApplicationFailures failures = new ApplicationFailures(this);
     private final MaxLoop maxLoop;
     private final Checkers checkers;
 
@@ -107,6 +108,7 @@ final class ModuleParts {
         problems.addSource("the module log", () -> journal.problems(home.name()));
         problems.addSource("the resource history", () -> store.problems(home.name()));
         problems.addSource("the start scripts", scripts::problems);
+        failures.started();
         scripts.pruneUserlogs();
         for (String name : List.of(UserSetting.CHECKER, UserSetting.ERRD)) {
             boolean off = Boolean.FALSE.equals(UserSetting.of(home, name).read());
@@ -140,6 +142,7 @@ final class ModuleParts {
      * Closes the files. Call it after {@link #stop}, when nobody sets resources or writes lines.
      */
     void close() {
+        failures.ended();
         store.close();
         journal.flush(FLUSH_MILLIS);
     }
@@ -156,6 +159,10 @@ final class ModuleParts {
     /** The problems of this process that {@code safekit status} shows. */
     ProblemBoard problems() {
         return problems;
+    }
+
+    ApplicationFailures failures() {
+        return failures;
     }
 
     Journal journal() {
@@ -228,6 +235,7 @@ final class ModuleParts {
 
     /** Tells that this failover rule acts. Its cause is the last change of one of its resources. */
     void because(Verdict.Act rule, List<String> resources) {
+        failures.ruleActs(resources);
         journal.follows(board.causeOf(resources));
         journal.ruleHolds(rule.label(), rule.action().name(), rule.reason());
     }
@@ -274,10 +282,11 @@ final class ModuleParts {
     }
 
     /**
-     * Runs the script {@code update} when it is due. It waits while the module changes its state or
-     * another script runs.
+     * Reports failed checkers, and runs the script {@code update} when it is due. It waits while
+     * the module changes its state or another script runs.
      */
     void turned(DisplayState shown, ScriptTable.Options options) {
+        failures.turned(shown);
         boolean stable =
                 shown.state() != ModuleState.STOP && shown.substate() != Substate.Transient;
         if (updateDue && stable && tasks.isFree()) {
@@ -301,6 +310,7 @@ final class ModuleParts {
         @Override
         public void downBecause(String resource, String reason) {
             why = reason;
+            failures.checkerError(resource, reason);
         }
 
         @Override

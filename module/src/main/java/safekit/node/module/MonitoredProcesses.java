@@ -17,6 +17,8 @@ import safekit.core.message.CalledBy;
 import safekit.core.message.Message;
 import safekit.core.mirror.Command;
 import safekit.core.mirror.Order;
+import safekit.core.problem.Problem;
+import safekit.core.status.ApplicationProblems;
 import safekit.linux.process.RunningScript;
 import safekit.linux.process.ScriptEnd;
 import safekit.linux.process.ScriptRunner;
@@ -48,6 +50,7 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
     private Windows windows = Windows.CLOSED;
     private boolean on = true;
     private boolean acting = true;
+    private @Nullable Problem lastMissing;
 
     /** An order that a failure asks for, and its cause. */
     private record Due(Order order, long cause) {}
@@ -128,6 +131,11 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
         return monitor.activeResources();
     }
 
+    /** The process or service whose absence has triggered the latest action. */
+    @Nullable Problem lastMissing() {
+        return lastMissing;
+    }
+
     Set<String> classes() {
         return monitor.classes();
     }
@@ -181,6 +189,7 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
                 tooFew
                         ? missing.line(name)
                         : Message.PROCESS_RUNS_TOO_OFTEN.line(name, running, process.atMost()));
+        lastMissing = tooFew ? ApplicationProblems.notRunning(home.name(), process) : null;
         if (process.hasHandler()) {
             handle(process);
         } else if (!process.action().equals("noaction")) {

@@ -20,6 +20,7 @@ import safekit.node.module.report.Journal;
 final class Orders {
     private final MaxLoop maxLoop;
     private final Journal journal;
+    private final ApplicationFailures failures;
     private final Executor deciding;
     private final Runnable reboot;
     private final Automaton automaton;
@@ -49,6 +50,7 @@ final class Orders {
     Orders(ModuleParts parts, Executor deciding, Runnable reboot, Automaton automaton) {
         this.maxLoop = parts.maxLoop();
         this.journal = parts.journal();
+        this.failures = parts.failures();
         this.deciding = deciding;
         this.reboot = reboot;
         this.automaton = automaton;
@@ -71,6 +73,7 @@ final class Orders {
 
     /** Counts the order. Returns it, or what is done instead because there were too many. */
     private Order counted(Order order) {
+        failures.ordered(order);
         LoopGate.Passed passed = maxLoop.pass(order);
         if (!maxLoop.unkept().isEmpty()) {
             journal.trace(maxLoop.unkept());

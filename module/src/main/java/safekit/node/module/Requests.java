@@ -16,7 +16,8 @@ import safekit.core.maintenance.Directive;
 import safekit.core.message.LogLine;
 import safekit.core.message.Message;
 import safekit.core.mirror.Order;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCodec;
 import safekit.node.module.report.ResourceBoard;
 import safekit.node.order.OrderWords;
 import safekit.node.setup.ActiveConfig;
@@ -121,8 +122,8 @@ final class Requests {
         text.append(" cluster=").append(Long.toHexString(module.cluster().reach()));
         text.append(" epoch=").append(parts.windows().startEpoch()).append('\n');
         text.append(module.condition().print()).append('\n');
-        for (ReportedProblem problem : parts.problems().all()) {
-            text.append(problem.print()).append('\n');
+        for (Problem problem : parts.problems().all()) {
+            text.append(ProblemCodec.print(problem)).append('\n');
         }
         return text.toString();
     }

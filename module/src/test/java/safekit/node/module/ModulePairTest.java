@@ -94,7 +94,8 @@ final class ModulePairTest {
                             "Resource heartbeat.b set to down by heart",
                             "Remote state UNKNOWN Unknown");
             assertThat(node2.home.chain())
-                    .startsWith("SECONDARY: the primary is silent: claims its role")
+                    .startsWith(
+                            "SECONDARY: the primary has stopped answering, so a failover is prepared")
                     .containsSubsequence(
                             "Remote state UNKNOWN Unknown",
                             "Action alone called by heart: no heartbeat",

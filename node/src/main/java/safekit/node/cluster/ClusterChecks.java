@@ -19,8 +19,8 @@ import safekit.core.config.cluster.Lan;
 import safekit.core.config.cluster.Node;
 import safekit.core.config.module.address.LocalAddress;
 import safekit.core.config.xml.XmlBytes;
+import safekit.core.problem.Problem;
 import safekit.core.status.AddressProblems;
-import safekit.core.status.ReportedProblem;
 import safekit.node.socket.HostNames;
 
 /** Checks a cluster.xml against this machine: its addresses, and the names that it can resolve. */
@@ -101,7 +101,7 @@ public final class ClusterChecks {
     }
 
     /** Reports the host names on this node's lans whose last lookup failed. */
-    public static List<ReportedProblem> unresolvedNames(@Nullable Cluster cluster) {
+    public static List<Problem> unresolvedNames(@Nullable Cluster cluster) {
         if (cluster == null) {
             return List.of();
         }

@@ -21,7 +21,7 @@ import safekit.core.config.xml.XmlBytes;
 import safekit.core.farm.MemberTable.Confinfo;
 import safekit.core.status.AddressProblems;
 import safekit.core.status.Judgement;
-import safekit.core.status.StatusReport;
+import safekit.core.status.Verdict;
 import safekit.node.local.Reporter;
 
 /**
@@ -93,7 +93,7 @@ public final class ClusterCommands {
     }
 
     /** The status of a node for which {@link #current} is null. */
-    public StatusReport statusWithoutCluster() {
+    public Verdict statusWithoutCluster() {
         String reason = missing;
         return reason == null
                 ? Judgement.withoutCluster(isEdited())

@@ -10,7 +10,7 @@ import safekit.core.compare.Difference;
 import safekit.core.compare.Differences;
 import safekit.core.farm.MemberTable;
 import safekit.core.message.CommandLogLine;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Problem;
 
 /**
  * Knows which nodes of the cluster live and which modules each has. Farms find their members in the
@@ -25,7 +25,7 @@ public final class ClusterMembers implements AutoCloseable {
     private @Nullable ClusterLink link;
     private @Nullable MemberTable own;
     private Map<String, String> conditions = Map.of();
-    private List<ReportedProblem> problems = List.of();
+    private List<Problem> problems = List.of();
     private Map<String, String> maintenance = Map.of();
     private long refusedBefore;
 
@@ -98,7 +98,7 @@ public final class ClusterMembers implements AutoCloseable {
     }
 
     /** Tells the other nodes in words how the modules of this node are, and its problems. */
-    public synchronized void tellConditions(Map<String, String> now, List<ReportedProblem> open) {
+    public synchronized void tellConditions(Map<String, String> now, List<Problem> open) {
         problems = open;
         conditions = now;
         tellBehind();

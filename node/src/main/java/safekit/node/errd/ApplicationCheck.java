@@ -1,5 +1,7 @@
 package safekit.node.errd;
 
+import static safekit.core.problem.Text.phrase;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +14,8 @@ import safekit.core.config.module.application.Errd;
 import safekit.core.config.module.application.MonitoredProcess;
 import safekit.core.config.module.service.Mode;
 import safekit.core.config.xml.Source;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Problem;
+import safekit.core.problem.Text;
 import safekit.core.status.StoppedApplication;
 import safekit.core.status.StoppedApplication.Monitoring;
 import safekit.linux.process.ProcessTable;
@@ -121,8 +124,8 @@ public final class ApplicationCheck {
         return all;
     }
 
-    private List<ReportedProblem> find() throws IOException {
-        var problems = new ArrayList<ReportedProblem>();
+    private List<Problem> find() throws IOException {
+        var problems = new ArrayList<Problem>();
         ProcessTable table = null;
         for (Expected each : expected) {
             StoppedApplication stopped;
@@ -165,11 +168,11 @@ public final class ApplicationCheck {
         for (SystemdUnit unit : service.requiredUnits()) {
             if (unit.exists() && !unit.isActive()) {
                 String id = unit.id().isEmpty() ? name : unit.id();
-                String finding = "systemd reports %s as %s.".formatted(id, unit.state());
+                Text finding = phrase("application.unitState", id, unit.state());
                 return new StoppedApplication(each.process(), monitoring, finding, id);
             }
         }
-        return new StoppedApplication(each.process(), monitoring, "systemd has no such unit.", "");
+        return new StoppedApplication(each.process(), monitoring, phrase("application.noUnit"), "");
     }
 
     private static @Nullable StoppedApplication process(Expected each, ProcessTable table)
@@ -180,8 +183,7 @@ public final class ApplicationCheck {
             if (count >= process.atLeast()) {
                 return null;
             }
-            String finding =
-                    "Matching processes: %d, required: %d.".formatted(count, process.atLeast());
+            Text finding = phrase("application.count", count, process.atLeast());
             return new StoppedApplication(process, each.monitoring(), finding, "");
         } catch (BadExpression bad) {
             throw new IOException(process.name() + ": " + bad.text(), bad);

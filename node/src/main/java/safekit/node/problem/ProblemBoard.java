@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
-import safekit.core.status.Matter;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
 
 /**
  * The open problems of one process. safeadmin has a board, and so has each module process, which
@@ -25,7 +25,7 @@ public final class ProblemBoard implements AutoCloseable {
     /** How long a command waits for a source. After that it gets the source's last result. */
     private static final Duration REFRESH_TIMEOUT = Duration.ofSeconds(2);
 
-    private final Map<String, List<ReportedProblem>> problems = new ConcurrentSkipListMap<>();
+    private final Map<String, List<Problem>> problems = new ConcurrentSkipListMap<>();
 
     /** For each source, the number of the last request for a refresh that it has answered. */
     private final Map<String, Long> answered = new ConcurrentHashMap<>();
@@ -40,7 +40,7 @@ public final class ProblemBoard implements AutoCloseable {
     @FunctionalInterface
     public interface Source {
         /** The problems at this moment. It is called often, so it must be cheap. */
-        List<ReportedProblem> find() throws IOException;
+        List<Problem> find() throws IOException;
     }
 
     public ProblemBoard() {}
@@ -51,7 +51,7 @@ public final class ProblemBoard implements AutoCloseable {
     }
 
     /** Opens a problem, or replaces the one with this key. */
-    public void raise(String key, ReportedProblem problem) {
+    public void raise(String key, Problem problem) {
         replace(key, List.of(problem));
     }
 
@@ -61,8 +61,8 @@ public final class ProblemBoard implements AutoCloseable {
     }
 
     /** Replaces all problems with this key. */
-    public void replace(String key, List<ReportedProblem> open) {
-        List<ReportedProblem> before =
+    public void replace(String key, List<Problem> open) {
+        List<Problem> before =
                 open.isEmpty() ? problems.remove(key) : problems.put(key, List.copyOf(open));
         if (!open.equals(before == null ? List.of() : before)) {
             listener.run();
@@ -70,7 +70,7 @@ public final class ProblemBoard implements AutoCloseable {
     }
 
     /** The open problems, in the order of their keys. */
-    public List<ReportedProblem> all() {
+    public List<Problem> all() {
         return problems.values().stream().flatMap(List::stream).toList();
     }
 
@@ -139,19 +139,12 @@ public final class ProblemBoard implements AutoCloseable {
     }
 
     /** A source that fails is a problem itself: otherwise status would call all well unchecked. */
-    private static List<ReportedProblem> find(String subject, Source source) {
+    private static List<Problem> find(String subject, Source source) {
         try {
             return source.find();
         } catch (IOException | RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "checking " + subject + " failed", e);
-            var matter =
-                    new Matter(
-                            Matter.Level.ATTENTION,
-                            "",
-                            ReportedProblem.NODE + " cannot check " + subject,
-                            e.toString(),
-                            List.of());
-            return List.of(new ReportedProblem(matter, ReportedProblem.Impact.NONE));
+            return List.of(ProblemCode.CHECK_FAILED.here().about(subject).with("error", e));
         }
     }
 

@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -19,11 +19,11 @@ import safekit.core.config.module.application.User;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.message.LogLine;
 import safekit.core.message.Message;
+import safekit.core.problem.Problem;
 import safekit.core.script.Family;
 import safekit.core.script.ScriptCall;
 import safekit.core.script.Userlog;
-import safekit.core.status.FailedScript;
-import safekit.core.status.ReportedProblem;
+import safekit.core.status.ApplicationProblems;
 import safekit.linux.process.RunningScript;
 import safekit.linux.process.Script;
 import safekit.linux.process.ScriptEnd;
@@ -47,7 +47,8 @@ public final class Scripts {
     private final LeftScript noted;
     private final ApplicationMark application;
     private final ScriptServices services;
-    private final Set<Family> failedStarts = new ConcurrentSkipListSet<>();
+    private final Map<Family, Problem> failedStarts = new ConcurrentSkipListMap<>();
+    private volatile @Nullable Problem lastFailedStart;
     private volatile Means means;
     private volatile @Nullable RunningScript running;
 
@@ -148,12 +149,23 @@ public final class Scripts {
                         output,
                         limit,
                         GRACE);
+        long before =
+                output instanceof ScriptOutput.ToFile(Path userlog, _)
+                        ? userlog.toFile().length()
+                        : 0;
         ScriptEnd end = await(script);
         services.after(call);
         boolean succeeded = ended(call, limit, end);
         for (Family family : Family.values()) {
             if (call.name().equals(family.start()) && !succeeded) {
-                failedStarts.add(family);
+                String written =
+                        output instanceof ScriptOutput.ToFile(Path userlog, _)
+                                ? Userlogs.tail(userlog, before)
+                                : "";
+                Problem problem =
+                        ApplicationProblems.failedScript(home.name(), call.name(), written);
+                failedStarts.put(family, problem);
+                lastFailedStart = problem;
             } else if (call.name().equals(family.start()) || call.name().equals(family.stop())) {
                 failedStarts.remove(family);
             }
@@ -162,10 +174,13 @@ public final class Scripts {
     }
 
     /** The start scripts that failed at their last run, until their stop scripts have run. */
-    public List<ReportedProblem> problems() {
-        return failedStarts.stream()
-                .map(family -> FailedScript.notice(home.name(), family.start()))
-                .toList();
+    public List<Problem> problems() {
+        return List.copyOf(failedStarts.values());
+    }
+
+    /** The latest failure of a start script, even if its stop script has run since. */
+    public Optional<Problem> lastFailedStart() {
+        return Optional.ofNullable(lastFailedStart);
     }
 
     /** How to run the program of a custom checker. Any thread may call it. */

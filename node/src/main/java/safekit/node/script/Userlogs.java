@@ -28,6 +28,8 @@ public record Userlogs(ModuleHome module) {
     /** Many scripts fail if their output cannot be written, so this much must fit. */
     private static final int MIN_FREE_BYTES = 64 << 10;
 
+    private static final int TAIL_BYTES = 4096;
+
     /** The files, oldest first. */
     public List<Path> list() throws IOException {
         var files = new TreeSet<Path>();
@@ -74,6 +76,17 @@ public record Userlogs(ModuleHome module) {
             Files.move(output, module.userVar().resolve(userlog), StandardCopyOption.ATOMIC_MOVE);
         } else {
             Files.deleteIfExists(output);
+        }
+    }
+
+    /** The end of what was written after this offset, or why that cannot be read. */
+    static String tail(Path file, long offset) {
+        try (FileChannel channel = FileChannel.open(file)) {
+            var bytes = ByteBuffer.allocate(TAIL_BYTES);
+            channel.read(bytes, Math.max(offset, channel.size() - TAIL_BYTES));
+            return StandardCharsets.UTF_8.decode(bytes.flip()).toString();
+        } catch (IOException e) {
+            return e.toString();
         }
     }
 

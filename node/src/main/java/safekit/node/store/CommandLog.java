@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import safekit.api.Caller;
 import safekit.core.message.CommandLogLine;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Problem;
 import safekit.node.systemd.SystemJournal;
 
 /** The log of a node: one line for each command that changes something. Thread-safe. */
@@ -98,7 +98,7 @@ public final class CommandLog implements AutoCloseable {
     }
 
     /** What {@code safekit status} reports while the file cannot be written. */
-    public List<ReportedProblem> problems() {
+    public List<Problem> problems() {
         return database.problems("");
     }
 

@@ -16,8 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteErrorCode;
-import safekit.core.status.Matter;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
 import safekit.node.disk.FileTree;
 
 /**
@@ -95,21 +96,20 @@ final class Database implements AutoCloseable {
     }
 
     /** The problem for {@code safekit status} while the file cannot be written, else nothing. */
-    List<ReportedProblem> problems(String module) {
+    List<Problem> problems(String module) {
         String cause = failure;
         if (cause == null) {
             return List.of();
         }
         String directory = "'" + FileTree.parent(file).toString().replace("'", "'\\''") + "'";
         String inspect = "findmnt -o TARGET,OPTIONS,AVAIL,USE% -T " + directory;
-        var matter =
-                new Matter(
-                        Matter.Level.ATTENTION,
-                        module,
-                        ReportedProblem.NODE + " cannot write " + file,
-                        "New entries are lost until it can: " + cause,
-                        List.of(new Matter.Step("", "", inspect)));
-        return List.of(new ReportedProblem(matter, ReportedProblem.Impact.NONE));
+        return List.of(
+                ProblemCode.LOG_UNWRITABLE
+                        .here()
+                        .in(module)
+                        .about(file)
+                        .with("error", cause)
+                        .fixedBy(Fix.run(inspect)));
     }
 
     /** Fails with the cause if the file exists and cannot be read. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.message.Level;
 import safekit.core.message.LogLine;
 import safekit.core.message.Message;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Problem;
 import safekit.node.disk.FileTree;
 import safekit.node.systemd.SystemJournal;
 
@@ -114,7 +114,7 @@ public final class ModuleLog implements AutoCloseable {
     }
 
     /** What {@code safekit status} reports while the file cannot be written. */
-    public List<ReportedProblem> problems(String module) {
+    public List<Problem> problems(String module) {
         return database.problems(module);
     }
 

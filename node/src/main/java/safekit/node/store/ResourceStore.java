@@ -7,7 +7,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Problem;
 
 /**
  * The resources of a module with their history, or the list of a node's installed modules.
@@ -89,7 +89,7 @@ public final class ResourceStore implements AutoCloseable {
     }
 
     /** What {@code safekit status} reports while the file cannot be written. */
-    public List<ReportedProblem> problems(String module) {
+    public List<Problem> problems(String module) {
         return database.problems(module);
     }
 

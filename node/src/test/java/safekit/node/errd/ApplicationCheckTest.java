@@ -14,7 +14,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleReader;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Impact;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCodec;
 import safekit.node.problem.ProblemBoard;
 
 /** What status is told about the services and processes of a running module. */
@@ -52,14 +54,14 @@ class ApplicationCheckTest {
 
     /** Waits until there is exactly one problem for each text, and it contains that text. */
     private void awaitProblems(String... texts) {
-        List<ReportedProblem> open;
+        List<Problem> open;
         boolean expected;
         do {
             board.refresh();
             open = board.all();
             expected = open.size() == texts.length;
             for (int i = 0; expected && i < texts.length; i++) {
-                expected = open.get(i).print().contains(texts[i]);
+                expected = ProblemCodec.print(open.get(i)).contains(texts[i]);
             }
         } while (!expected && !Thread.currentThread().isInterrupted());
         assertThat(expected).as("%s", open).isTrue();
@@ -69,7 +71,7 @@ class ApplicationCheckTest {
     void a_stopped_service_is_reported_while_it_should_run_even_if_monitoring_is_off() {
         ApplicationCheck check = started(config("db", MONITORED));
         awaitProblems("db.service as failed. Unless it comes up, monitoring will run");
-        assertThat(board.all().getFirst().impact()).isEqualTo(ReportedProblem.Impact.NOT_SERVING);
+        assertThat(board.all().getFirst().impact()).isEqualTo(Impact.NOT_SERVING);
         check.expect("both"::equals, _ -> false);
         awaitProblems("Monitoring is switched off");
         check.expect(_ -> false, _ -> false);

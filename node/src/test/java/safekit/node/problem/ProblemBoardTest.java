@@ -9,14 +9,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import safekit.core.status.Matter;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
 
 class ProblemBoardTest {
-    private static final ReportedProblem PROBLEM =
-            new ReportedProblem(
-                    new Matter(Matter.Level.ATTENTION, "db", "the disk is full", "", List.of()),
-                    ReportedProblem.Impact.NONE);
+    private static final Problem PROBLEM = ProblemCode.DEGRADED.here().in("db");
 
     @AutoClose private final ProblemBoard board = new ProblemBoard();
 
@@ -42,7 +39,7 @@ class ProblemBoardTest {
                     hang.acquireUninterruptibly();
                     return List.of();
                 });
-        var found = new AtomicReference<List<ReportedProblem>>(List.of());
+        var found = new AtomicReference<List<Problem>>(List.of());
         board.addSource("the disk", found::get);
         found.set(List.of(PROBLEM));
         board.refresh();
@@ -58,8 +55,8 @@ class ProblemBoardTest {
                     throw new IOException("Input/output error");
                 });
         board.refresh();
-        Matter matter = board.all().getFirst().reportedBy("node1");
-        assertThat(matter.what()).isEqualTo("node1 cannot check the quarantine");
-        assertThat(matter.cause()).contains("Input/output error");
+        Problem problem = board.all().getFirst().reportedBy("node1");
+        assertThat(problem.what()).isEqualTo("node1 cannot check the quarantine");
+        assertThat(problem.cause()).contains("Input/output error");
     }
 }

@@ -28,6 +28,7 @@ import safekit.core.mirror.Order;
 import safekit.node.admin.arbiter.LockStore;
 import safekit.node.admin.configure.Services;
 import safekit.node.admin.handler.JobHandlers;
+import safekit.node.admin.handler.monitoring.ProblemHistory;
 import safekit.node.admin.health.ModuleProbe;
 import safekit.node.admin.init.FirstModule;
 import safekit.node.admin.install.ConfigSignature;
@@ -228,7 +229,16 @@ final class Daemon implements AutoCloseable {
     private void register(Services services, Records records) {
         var query = new NodeQuery(home, cluster, here);
         var local = new LocalModules(modules, conditions, supervisor.questions());
-        var shared = new HandlerParts(services, records, members, states, local, bootStarts, query);
+        var shared =
+                new HandlerParts(
+                        services,
+                        records,
+                        members,
+                        states,
+                        local,
+                        bootStarts,
+                        query,
+                        new ProblemHistory());
         shared.registerMonitoring(handlers, problems, web);
         shared.registerControl(handlers, maintenance, problems);
         shared.registerData(handlers, problems);
@@ -239,7 +249,7 @@ final class Daemon implements AutoCloseable {
                 listener,
                 new FirstModule(home, cluster, topology, here, configParts.delivery()));
         events.register(handlers, modules, cluster, services.nodes(), query);
-        notifications.register(handlers, query, shared::lastKnownStatus);
+        notifications.register(handlers, query, shared.statusSource(web));
         new LockStore(home.arbiter()).register(handlers, problems);
         new JobHandlers(jobs).register(handlers);
         handlers.requireComplete();

@@ -1,8 +1,11 @@
 package safekit.node.admin;
 
 import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
-import safekit.core.status.StatusReport;
+import safekit.core.problem.Problem;
+import safekit.core.status.Verdict;
 import safekit.node.admin.configure.Services;
 import safekit.node.admin.event.EventBus;
 import safekit.node.admin.handler.cluster.ClusterHandlers;
@@ -27,9 +30,11 @@ import safekit.node.admin.handler.data.ModuleDataHandlers;
 import safekit.node.admin.handler.data.QuarantineHandlers;
 import safekit.node.admin.handler.draft.ClusterDraftHandlers;
 import safekit.node.admin.handler.draft.ModuleDraftHandlers;
+import safekit.node.admin.handler.monitoring.AcknowledgeHandlers;
 import safekit.node.admin.handler.monitoring.LayoutHandlers;
 import safekit.node.admin.handler.monitoring.LogHandlers;
 import safekit.node.admin.handler.monitoring.MetricsHandlers;
+import safekit.node.admin.handler.monitoring.ProblemHistory;
 import safekit.node.admin.handler.monitoring.ProcessHandlers;
 import safekit.node.admin.handler.monitoring.SharedStates;
 import safekit.node.admin.handler.monitoring.StateHandlers;
@@ -47,6 +52,7 @@ import safekit.node.admin.link.LinkListener;
 import safekit.node.admin.link.NodeQuery;
 import safekit.node.admin.maintenance.DrainMark;
 import safekit.node.admin.maintenance.MaintenanceKeeper;
+import safekit.node.admin.notification.Notifications;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.supervision.BootStarts;
 import safekit.node.admin.supervision.ClusterSight;
@@ -72,7 +78,8 @@ record HandlerParts(
         ModuleStates states,
         LocalModules local,
         BootStarts bootStarts,
-        NodeQuery query) {
+        NodeQuery query,
+        ProblemHistory history) {
 
     void registerMonitoring(Handlers handlers, ProblemBoard problems, WebParts web) {
         Home home = services.home();
@@ -80,6 +87,8 @@ record HandlerParts(
         Supervisor supervisor = services.supervisor();
         problems.addSource("the command log", records::problems);
         status().register(handlers);
+        problems.addSource("the status", this::dateProblems);
+        new AcknowledgeHandlers(status(), problems).register(handlers);
         new LayoutHandlers(modules, services.cluster(), services.nodes(), web::settings)
                 .register(handlers);
         new StateHandlers(
@@ -107,9 +116,37 @@ record HandlerParts(
     /**
      * The status from what safeadmin has already received, so that nothing that hangs delays it.
      */
-    StatusReport lastKnownStatus() throws IOException, CommandFailed {
+    private Verdict lastKnownStatus() throws IOException, CommandFailed {
         ClusterSight processes = services.supervisor().settings().sight();
         return status().lastKnown(local.asMember("", processes.conditions()));
+    }
+
+    /** Keeps the {@link ProblemHistory} current while nobody asks for the status. */
+    private List<Problem> dateProblems() {
+        try {
+            if (history.isDue()) {
+                Verdict _ = lastKnownStatus();
+            }
+        } catch (IOException | CommandFailed e) {
+            // A configuration may just be changing. An error that lasts makes status itself fail.
+            System.getLogger(HandlerParts.class.getName())
+                    .log(System.Logger.Level.DEBUG, "the problems cannot be dated", e);
+        }
+        return List.of();
+    }
+
+    Notifications.StatusSource statusSource(WebParts web) {
+        return new Notifications.StatusSource() {
+            @Override
+            public Verdict current() throws IOException, CommandFailed {
+                return lastKnownStatus();
+            }
+
+            @Override
+            public @Nullable String console() {
+                return web.consoleUrl();
+            }
+        };
     }
 
     private StatusHandlers status() {
@@ -119,7 +156,8 @@ record HandlerParts(
                 services.cluster(),
                 services.nodes(),
                 local,
-                new CurrentMembers(query::ask));
+                new CurrentMembers(query::ask),
+                history);
     }
 
     void registerControl(Handlers handlers, MaintenanceKeeper maintenance, ProblemBoard problems) {

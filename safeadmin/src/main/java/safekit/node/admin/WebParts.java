@@ -82,6 +82,10 @@ final class WebParts implements AutoCloseable {
         return settings.current();
     }
 
+    @Nullable String consoleUrl() {
+        return settings.consoleUrl();
+    }
+
     WebRoute route() {
         return service.route();
     }

@@ -1,9 +1,18 @@
 package safekit.node.module.report;
 
+import static safekit.core.problem.Text.phrase;
+
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import safekit.core.metrics.ModuleMetrics;
 import safekit.core.mirror.MirrorState;
 import safekit.core.mirror.Phase;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Text;
+import safekit.node.store.Dates;
 
 /**
  * Counts the failovers to this node, and measures the last one from the last contact with the old
@@ -12,6 +21,7 @@ import safekit.core.mirror.Phase;
 public final class FailoverFigures {
     private static final String BY = "heart";
     private static final String UNKNOWN = "-";
+    private static final Duration NOTICE = Duration.ofDays(1);
 
     private final ResourceBoard board;
     private long count;
@@ -22,6 +32,14 @@ public final class FailoverFigures {
 
     /** Whether this node has taken over and its application is not ready yet. */
     private boolean starting;
+
+    /** Whether the former primary was lost, rather than stopped. */
+    private boolean peerLost;
+
+    private Text reason = Text.EMPTY;
+
+    /** The notice of the last failover, while this node stays primary. */
+    private @Nullable Problem done;
 
     public FailoverFigures(ResourceBoard board) {
         this.board = board;
@@ -40,6 +58,15 @@ public final class FailoverFigures {
         if (begins) {
             takingOver = true;
             lastContactNanos = nowNanos - state.peerSilenceNanos();
+            peerLost = state.missesHeartbeats();
+            String peer = state.settings().peerName();
+            reason =
+                    peerLost
+                            ? phrase(
+                                    "failover.lost",
+                                    peer,
+                                    TimeUnit.NANOSECONDS.toSeconds(state.peerSilenceNanos()))
+                            : phrase("failover.stopped", peer);
         }
         if (takingOver && phase == Phase.ALONE) {
             starting = true;
@@ -53,6 +80,24 @@ public final class FailoverFigures {
             starting = false;
             long millis = TimeUnit.NANOSECONDS.toMillis(nowNanos - lastContactNanos);
             board.set(ModuleMetrics.FAILOVER_DURATION, Long.toString(millis), BY);
+            done =
+                    ProblemCode.FAILOVER_DONE
+                            .here()
+                            .with("time", Dates.toSecond(Dates.nowMicros()))
+                            .with("seconds", Math.ceilDiv(millis, 1000));
+        } else if (!phase.serving()) {
+            done = null;
         }
+    }
+
+    /** A failover that is in progress or recent, for {@code safekit status}. */
+    public List<Problem> problems(String module, MirrorState state, long nowNanos) {
+        Problem problem =
+                peerLost && (takingOver || starting) ? ProblemCode.FAILOVER_RUNNING.here() : done;
+        if (problem == null || nowNanos - lastContactNanos > NOTICE.toNanos()) {
+            return List.of();
+        }
+        return List.of(
+                problem.in(module).about(state.settings().peerName()).with("reason", reason));
     }
 }

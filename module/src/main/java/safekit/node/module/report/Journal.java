@@ -3,7 +3,7 @@ package safekit.node.module.report;
 import java.util.List;
 import safekit.core.message.Level;
 import safekit.core.message.LogLine;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Problem;
 import safekit.core.why.StartLog;
 import safekit.node.store.Dates;
 import safekit.node.store.ModuleLog;
@@ -152,7 +152,7 @@ public final class Journal {
     }
 
     /** What {@code safekit status} reports while the log cannot be written. */
-    public List<ReportedProblem> problems(String module) {
+    public List<Problem> problems(String module) {
         return log.problems(module);
     }
 }

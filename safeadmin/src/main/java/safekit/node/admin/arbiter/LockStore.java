@@ -21,11 +21,12 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.LockOperations;
 import safekit.api.cluster.LockReply;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
 import safekit.core.protection.ArbiterLock;
 import safekit.core.protection.LockAnswer;
 import safekit.core.protection.LockRequest;
-import safekit.core.status.Matter;
-import safekit.core.status.ReportedProblem;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
@@ -161,8 +162,8 @@ public final class LockStore {
     }
 
     /** The modules whose lock this node has just failed to store. */
-    List<ReportedProblem> problems() {
-        var problems = new ArrayList<ReportedProblem>();
+    List<Problem> problems() {
+        var problems = new ArrayList<Problem>();
         entries.forEach(
                 (module, entry) -> {
                     Failure failure = entry.failure;
@@ -173,17 +174,13 @@ public final class LockStore {
         return problems;
     }
 
-    private ReportedProblem cannotStore(String module, String why) {
-        var matter =
-                new Matter(
-                        Matter.Level.ATTENTION,
-                        "",
-                        "the arbiter %s cannot store the lock of %s"
-                                .formatted(ReportedProblem.NODE, module),
-                        "%s. Until it can write to %s again, %s cannot fail over."
-                                .formatted(why, directory, module),
-                        List.of(new Matter.Step("", "", "df -h " + directory.getParent())));
-        return new ReportedProblem(matter, ReportedProblem.Impact.NONE);
+    private Problem cannotStore(String module, String why) {
+        return ProblemCode.ARBITER_CANNOT_WRITE
+                .here()
+                .about(module)
+                .with("error", why)
+                .with("directory", directory)
+                .fixedBy(Fix.run("df -h " + directory.getParent()));
     }
 
     /** Deletes the module's record. The next request creates a new one. */

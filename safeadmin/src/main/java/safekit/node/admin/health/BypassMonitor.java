@@ -16,9 +16,8 @@ import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.farm.MemberTable;
 import safekit.core.health.BypassProblem;
 import safekit.core.local.LocalMessage.Request;
+import safekit.core.problem.Problem;
 import safekit.core.status.Condition;
-import safekit.core.status.Matter;
-import safekit.core.status.ReportedProblem;
 import safekit.linux.fuse.FuseMount;
 import safekit.linux.mount.Bypasses;
 import safekit.linux.mount.Mount;
@@ -46,7 +45,7 @@ public final class BypassMonitor implements ProblemBoard.Source {
     private final HealthChecker.Query query;
     private @Nullable MountTable lastMounts;
     private long lastSearch;
-    private List<ReportedProblem> open = List.of();
+    private List<Problem> open = List.of();
 
     public BypassMonitor(
             Modules modules,
@@ -62,23 +61,23 @@ public final class BypassMonitor implements ProblemBoard.Source {
     }
 
     @Override
-    public List<ReportedProblem> find() throws IOException {
+    public List<Problem> find() throws IOException {
         Cluster applied = cluster.current();
         MountTable mounts = MountTable.read();
         boolean recent = System.nanoTime() - lastSearch < INTERVAL.toNanos();
         if (applied == null || (open.isEmpty() && recent && mounts.equals(lastMounts))) {
             return List.of();
         }
-        var found = new ArrayList<ReportedProblem>();
+        var found = new ArrayList<Problem>();
         for (String module : modules.configured()) {
             ModuleConfig config = modules.readable(module);
             if (config != null) {
                 found.addAll(search(module, config, applied.ownNode(), mounts));
             }
         }
-        List<String> known = open.stream().map(each -> each.matter().what()).toList();
+        List<String> known = open.stream().map(Problem::id).toList();
         found.stream()
-                .filter(each -> !known.contains(each.matter().what()))
+                .filter(each -> !known.contains(each.id()))
                 .forEach(each -> log(applied.ownNode(), each.reportedBy(applied.ownNode())));
         lastMounts = mounts;
         lastSearch = System.nanoTime();
@@ -86,9 +85,9 @@ public final class BypassMonitor implements ProblemBoard.Source {
         return found;
     }
 
-    private List<ReportedProblem> search(
-            String module, ModuleConfig config, String self, MountTable mounts) throws IOException {
-        var found = new ArrayList<ReportedProblem>();
+    private List<Problem> search(String module, ModuleConfig config, String self, MountTable mounts)
+            throws IOException {
+        var found = new ArrayList<Problem>();
         for (ReplicatedDirectory replicated : config.directories()) {
             String directory = replicated.directory();
             for (Bypasses.Bypass bypass : Bypasses.find(Path.of(directory), FuseMount.TYPE)) {
@@ -99,7 +98,7 @@ public final class BypassMonitor implements ProblemBoard.Source {
         return found;
     }
 
-    private static ReportedProblem describe(
+    private static Problem describe(
             BypassProblem problem, Bypasses.Bypass bypass, MountTable mounts) {
         String path = bypass.path();
         List<Long> pids = bypass.processes().stream().map(Bypasses.Holder::pid).toList();
@@ -133,19 +132,21 @@ public final class BypassMonitor implements ProblemBoard.Source {
     }
 
     /** Writes to the module's log on another thread, because the log's disk may hang. */
-    private void log(String self, Matter matter) {
+    private void log(String self, Problem problem) {
         Arguments<?> arguments =
                 MonitoringOperations.PRINTE
                         .arguments()
-                        .with(Common.MODULE, matter.module())
-                        .with(MonitoringOperations.MESSAGE, matter.what() + ". " + matter.cause());
+                        .with(Common.MODULE, problem.module())
+                        .with(
+                                MonitoringOperations.MESSAGE,
+                                problem.what() + ". " + problem.cause());
         var request = Request.of("root", arguments.words().toArray(String[]::new));
         Runnable write =
                 () -> {
                     try {
                         String _ = query.ask(self, request, LOG_TIMEOUT);
                     } catch (IOException | CommandFailed failed) {
-                        LOG.log(System.Logger.Level.WARNING, matter.what(), failed);
+                        LOG.log(System.Logger.Level.WARNING, problem.what(), failed);
                     }
                 };
         Thread.ofPlatform().name("log a bypass").daemon().start(write);

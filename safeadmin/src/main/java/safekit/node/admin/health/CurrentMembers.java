@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 import safekit.api.catalog.MonitoringOperations;
-import safekit.api.monitoring.NodeStatus;
 import safekit.core.local.LocalMessage.Request;
 import safekit.core.status.Member;
+import safekit.core.status.MemberText;
 
 /**
  * Asks other nodes to check their modules now. Their tables can be several seconds old, which is
@@ -42,7 +42,7 @@ public final class CurrentMembers {
         asked.forEach(
                 (node, answer) -> {
                     try {
-                        members.put(node, NodeStatus.parse(node, answer.await()).member());
+                        members.put(node, MemberText.parse(node, answer.await().lines().toList()));
                     } catch (IOException | TimeoutException e) {
                         LOG.log(System.Logger.Level.DEBUG, "status of {0}: {1}", node, e);
                     }

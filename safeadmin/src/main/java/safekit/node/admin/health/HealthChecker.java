@@ -24,6 +24,7 @@ import safekit.core.health.HealthCheck;
 import safekit.core.health.ModuleHealth;
 import safekit.core.health.NodeFacts;
 import safekit.core.local.LocalMessage.Request;
+import safekit.core.problem.Language;
 import safekit.node.admin.install.Modules;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
@@ -68,7 +69,8 @@ public final class HealthChecker {
     }
 
     /** Runs all checks of these modules. */
-    public HealthReport report(List<String> names) throws IOException, CommandFailed {
+    public HealthReport report(List<String> names, Language language)
+            throws IOException, CommandFailed {
         String self = cluster.required().ownNode();
         var tasks = new TimedTasks();
         var running = new ArrayList<TimedTasks.Running<ModuleHealth>>();
@@ -84,7 +86,7 @@ public final class HealthChecker {
                                         .formatted(home.var()));
             }
         }
-        return HealthReport.of(self, results, SuggestedCommands::parse);
+        return HealthReport.of(self, results, SuggestedCommands::parse, language);
     }
 
     /**

@@ -15,8 +15,8 @@ import safekit.api.CommandFailed;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.farm.MemberTable;
 import safekit.core.health.HealthWatch;
+import safekit.core.problem.Problem;
 import safekit.core.status.Condition;
-import safekit.core.status.ReportedProblem;
 import safekit.node.admin.install.Modules;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
@@ -76,7 +76,7 @@ public final class HealthMonitor {
         return outcomes.get(module);
     }
 
-    private List<ReportedProblem> poll(ProblemBoard board) throws IOException {
+    private List<Problem> poll(ProblemBoard board) throws IOException {
         Cluster applied = cluster.current();
         Map<String, Condition> own = applied == null ? Map.of() : probe.lastKnown();
         watches.keySet().retainAll(own.keySet());
@@ -138,7 +138,7 @@ public final class HealthMonitor {
                 conditions.stream().map(Condition::state).toList(), versions);
     }
 
-    private List<ReportedProblem> problems() {
+    private List<Problem> problems() {
         return watches.values().stream().flatMap(watch -> watch.problems().stream()).toList();
     }
 

@@ -67,7 +67,7 @@ public final class LocalFacts {
                                         tasks.start(module + " " + topic, TOPIC_TIMEOUT, work)));
         var facts = new ArrayList<Fact>();
         running.forEach((topic, task) -> facts.addAll(await(topic, task)));
-        probe.seriousProblems(module).forEach(problem -> facts.add(new Fact.Problem(problem)));
+        probe.seriousProblems(module).forEach(problem -> facts.add(new Fact.Reported(problem)));
         Optional<Condition> after = condition(module);
         if (after.isPresent() && after.map(Condition::state).equals(before.map(Condition::state))) {
             facts.add(new Fact.State(after.get()));

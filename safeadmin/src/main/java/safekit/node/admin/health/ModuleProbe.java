@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import safekit.core.local.LocalMessage.Request;
+import safekit.core.problem.Problem;
 import safekit.core.status.Condition;
-import safekit.core.status.ReportedProblem;
 import safekit.node.admin.supervision.ClusterSight;
 import safekit.node.admin.supervision.ModuleCalls;
 import safekit.node.admin.table.ModuleConditions;
@@ -41,9 +41,9 @@ public final class ModuleProbe {
     }
 
     /** The module's open problems that affect its application or its data. */
-    List<ReportedProblem> seriousProblems(String module) {
+    List<Problem> seriousProblems(String module) {
         return conditions.problems(sight.conditions()).stream()
-                .filter(each -> each.matter().module().equals(module))
+                .filter(each -> each.module().equals(module))
                 .filter(each -> each.impact().isImmediate())
                 .toList();
     }

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.core.base.DisplayState;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.service.Mode;
@@ -29,7 +29,7 @@ import safekit.core.maintenance.Directive.Supervision;
 import safekit.core.maintenance.Observation;
 import safekit.core.maintenance.Reports;
 import safekit.core.maintenance.Window;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Problem;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.supervision.BootStarts;
 import safekit.node.admin.supervision.ModuleStates;
@@ -151,7 +151,7 @@ public final class MaintenanceKeeper implements AutoCloseable {
         RunRecord before = run.ended() ? null : currentRun(module);
         if (before != null && !before.ended()) {
             throw new CommandFailed(
-                    Problem.Code.BUSY,
+                    Code.BUSY,
                     "a maintenance command of %s is already running for %s (process %d)"
                             .formatted(before.author(), module.name(), before.owner().id()));
         }
@@ -167,7 +167,7 @@ public final class MaintenanceKeeper implements AutoCloseable {
     synchronized void blockServices(ModuleHome module, RunRecord run)
             throws IOException, CommandFailed {
         if (!run.equals(RunRecord.read(module))) {
-            throw new CommandFailed(Problem.Code.CONFLICT, "the maintenance command has ended");
+            throw new CommandFailed(Code.CONFLICT, "the maintenance command has ended");
         }
         ServiceGuard.block(module, run.inactive());
     }
@@ -182,8 +182,7 @@ public final class MaintenanceKeeper implements AutoCloseable {
         String why = failures.get(module);
         if (why != null) {
             throw new CommandFailed(
-                            Problem.Code.FAILED,
-                            module + ": the maintenance settings are not applied")
+                            Code.FAILED, module + ": the maintenance settings are not applied")
                     .because(why);
         }
     }
@@ -221,7 +220,7 @@ public final class MaintenanceKeeper implements AutoCloseable {
     /** Brings all modules in step. Returns whether anything can change by itself. */
     public synchronized boolean reconcile() {
         var announced = new TreeMap<String, String>();
-        var problems = new ArrayList<ReportedProblem>();
+        var problems = new ArrayList<Problem>();
         failures.clear();
         try {
             for (String name : modules.configured()) {
@@ -248,8 +247,7 @@ public final class MaintenanceKeeper implements AutoCloseable {
         return !problems.isEmpty();
     }
 
-    private void reconcile(
-            ModuleHome module, Map<String, String> announced, List<ReportedProblem> problems)
+    private void reconcile(ModuleHome module, Map<String, String> announced, List<Problem> problems)
             throws IOException, CommandFailed {
         String name = module.name();
         long now = System.currentTimeMillis();
@@ -371,8 +369,7 @@ public final class MaintenanceKeeper implements AutoCloseable {
                         .askPatiently(module, request, output -> said.append(output.text()));
         if (code != 0) {
             throw new CommandFailed(
-                    Problem.Code.FAILED,
-                    "the module's process answers: " + said.toString().strip());
+                    Code.FAILED, "the module's process answers: " + said.toString().strip());
         }
         return Observation.parse(said.toString());
     }

@@ -17,7 +17,7 @@ import safekit.core.notification.DeliveryProblems;
 import safekit.core.notification.SharedTargets;
 import safekit.core.notification.Spool;
 import safekit.core.notification.Target;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Problem;
 import safekit.node.admin.operation.Json;
 import safekit.node.admin.web.account.SharedEntries;
 import safekit.node.disk.DurableFile;
@@ -119,8 +119,8 @@ record ClusterTargets(Home home, SharedEntries entries) {
     }
 
     /** A notice for each target of this node that a target of the same name has replaced. */
-    List<ReportedProblem> notices() throws IOException {
-        var notices = new ArrayList<ReportedProblem>();
+    List<Problem> notices() throws IOException {
+        var notices = new ArrayList<Problem>();
         for (SharedEntries.Backup backup : entries.backups()) {
             for (String name :
                     SharedTargets.replaced(

@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.core.notification.LogPosition;
 import safekit.core.notification.Notification;
-import safekit.core.notification.Problem;
 import safekit.core.notification.ProblemTracker;
 import safekit.core.notification.ProblemTracker.Tracked;
 import safekit.core.notification.Spool;
 import safekit.core.notification.StatusView;
+import safekit.core.status.ProblemPayload;
 import safekit.linux.file.SpaceReserve;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.notification.SenderService.Active;
@@ -62,7 +62,7 @@ final class Collector implements AutoCloseable {
     private volatile @Nullable String error;
     private @Nullable String logError;
     private State state = new State(0, Map.of(), List.of());
-    private @Nullable List<Problem> published;
+    private @Nullable List<ProblemPayload> published;
     private long lastPass = started - IDLE_INTERVAL.toNanos();
     private long lastRefresh = started;
 
@@ -157,6 +157,7 @@ final class Collector implements AutoCloseable {
         if (alarms.stream().anyMatch(each -> isAheadOf(view, each))) {
             return;
         }
+        events.replaceAll(view::explain);
         List<Tracked> tracked = List.of();
         if (!view.report().self().isEmpty()) {
             ProblemTracker.Step step =
@@ -224,12 +225,15 @@ final class Collector implements AutoCloseable {
     }
 
     /** Tells safenotif what is still wrong, and that safeadmin is alive. */
-    private void publish(List<Problem> problems, Active active) throws IOException {
+    private void publish(List<ProblemPayload> problems, Active active) throws IOException {
         boolean periodic = hasPassed(lastRefresh, REFRESH_INTERVAL);
         if (periodic || !problems.equals(published)) {
             Path file = home.var().resolve(Spool.PROBLEMS);
             Path draft = file.resolveSibling(".problems");
-            String json = Json.write(new Spool.Problems(System.currentTimeMillis(), problems));
+            String json =
+                    Json.write(
+                            new Spool.Problems(
+                                    System.currentTimeMillis(), problems, status.console()));
             SpaceReserve.write(draft, () -> Files.writeString(draft, json));
             Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));
             Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);

@@ -8,8 +8,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.core.notification.DeliveryProblems;
-import safekit.core.status.ReportedProblem;
-import safekit.core.status.StatusReport;
+import safekit.core.problem.Problem;
+import safekit.core.status.Verdict;
 import safekit.node.admin.link.NodeQuery;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.web.account.SharedEntries;
@@ -30,9 +30,11 @@ public final class Notifications implements AutoCloseable {
     private @Nullable Collector collector;
 
     /** Gives the status of the cluster without asking anyone. */
-    @FunctionalInterface
     public interface StatusSource {
-        StatusReport current() throws IOException, CommandFailed;
+        Verdict current() throws IOException, CommandFailed;
+
+        /** The URL of this node's web console; null if it is not set up. */
+        @Nullable String console();
     }
 
     public Notifications(Home home, ClusterCommands cluster, SharedEntries entries) {
@@ -66,7 +68,7 @@ public final class Notifications implements AutoCloseable {
         }
     }
 
-    private List<ReportedProblem> problems(Collector running) throws IOException {
+    private List<Problem> problems(Collector running) throws IOException {
         var problems = new ArrayList<>(service.supervise());
         problems.addAll(targets.notices());
         String error = running.error();

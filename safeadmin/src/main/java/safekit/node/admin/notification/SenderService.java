@@ -20,7 +20,7 @@ import safekit.core.notification.Spool.Progress;
 import safekit.core.notification.Spool.Settings;
 import safekit.core.notification.Spool.Subscription;
 import safekit.core.notification.Target;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Problem;
 import safekit.core.web.ExternalText;
 import safekit.linux.sys.ProcFile;
 import safekit.node.admin.operation.Json;
@@ -212,9 +212,9 @@ final class SenderService implements AutoCloseable {
     }
 
     /** Called every few seconds. Returns what {@code safekit status} must report. */
-    synchronized List<ReportedProblem> supervise() throws IOException {
+    synchronized List<Problem> supervise() throws IOException {
         Settings settings = apply();
-        var problems = new ArrayList<ReportedProblem>();
+        var problems = new ArrayList<Problem>();
         if (closed || active == null) {
             return problems;
         }

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import safekit.core.problem.ProblemCodec;
 import safekit.core.status.Condition;
 import safekit.core.status.StaleState;
 
@@ -132,12 +133,12 @@ public final class ClusterSight {
         Duration age = Duration.ofNanos(System.nanoTime() - silence.sinceNanos());
         return (silence.killed() ? StaleState.killed(last).print() : report)
                 + "\n"
-                + StaleState.ofProcess(module, last, age, silence.killed()).print();
+                + ProblemCodec.print(StaleState.ofProcess(module, last, age, silence.killed()));
     }
 
     /**
      * For each running module a line with its {@link safekit.core.status.Condition}, followed by a
-     * line for each {@link safekit.core.status.ReportedProblem}.
+     * line for each {@link safekit.core.status.Problem}.
      */
     public Map<String, String> conditions() {
         var all = new TreeMap<>(conditions);

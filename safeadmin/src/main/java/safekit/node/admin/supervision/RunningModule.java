@@ -41,7 +41,7 @@ public final class RunningModule implements Configuration.User {
         List<String> reasons = reasonsToStop(modules.active(name), next, keyChanges);
         if (!reasons.isEmpty()) {
             reasons.forEach(reporter::warn);
-            throw refusal(name, "is running and cannot take this over");
+            throw refusal(name, "cannot apply these changes while it is running");
         }
     }
 

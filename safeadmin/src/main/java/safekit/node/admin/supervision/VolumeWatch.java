@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.message.Message;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Problem;
 import safekit.core.volume.WrongVolume;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.volume.Volumes;
@@ -42,8 +42,8 @@ public final class VolumeWatch implements ProblemBoard.Source {
     }
 
     @Override
-    public List<ReportedProblem> find() throws IOException {
-        var problems = new ArrayList<ReportedProblem>();
+    public List<Problem> find() throws IOException {
+        var problems = new ArrayList<Problem>();
         for (String name : modules.configured()) {
             ModuleConfig config = supervisor.runs(name) ? null : modules.readable(name);
             List<WrongVolume> wrong =

@@ -6,13 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiConsumer;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.generation.Tuple;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCodec;
 import safekit.core.status.Condition;
-import safekit.core.status.ReportedProblem;
 import safekit.core.why.Ending;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.supervision.ClusterSight;
@@ -21,6 +23,7 @@ import safekit.node.admin.supervision.StartMark;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.problem.ProblemBoard;
+import safekit.node.problem.ProblemFile;
 import safekit.node.store.TupleFile;
 
 /**
@@ -41,7 +44,7 @@ public final class ModuleConditions {
     private final Home home;
     private final Modules modules;
     private final ClusterSight sight;
-    private final BiConsumer<Map<String, String>, List<ReportedProblem>> told;
+    private final BiConsumer<Map<String, String>, List<Problem>> told;
     private final Endings endings;
     private final ProblemBoard board;
 
@@ -51,11 +54,14 @@ public final class ModuleConditions {
      */
     private final Map<String, Condition> stopped = new TreeMap<>();
 
+    /** For each module that has stopped by itself, the failures that led to that. */
+    private final Map<String, List<Problem>> stopCauses = new ConcurrentSkipListMap<>();
+
     public ModuleConditions(
             Home home,
             Modules modules,
             ClusterSight sight,
-            BiConsumer<Map<String, String>, List<ReportedProblem>> told,
+            BiConsumer<Map<String, String>, List<Problem>> told,
             Endings endings,
             ProblemBoard board) {
         this.board = board;
@@ -95,10 +101,11 @@ public final class ModuleConditions {
      *
      * @param running what the processes say, as in {@link ClusterSight#conditions}
      */
-    public List<ReportedProblem> problems(Map<String, String> running) {
+    public List<Problem> problems(Map<String, String> running) {
         var all = new ArrayList<>(board.all());
+        stopCauses.values().forEach(all::addAll);
         for (String lines : new TreeMap<>(running).values()) {
-            all.addAll(ReportedProblem.parseAll(lines.lines().skip(1).toList()));
+            all.addAll(ProblemCodec.parseAll(lines.lines().skip(1).toList()));
         }
         return all;
     }
@@ -123,6 +130,7 @@ public final class ModuleConditions {
             for (String module : modules.configured()) {
                 all.put(module, of(module, running.getOrDefault(module, "")));
             }
+            stopCauses.keySet().retainAll(stopped.keySet());
         } catch (IOException e) {
             LOG.log(System.Logger.Level.ERROR, "the modules cannot be listed: {0}", e);
         }
@@ -150,6 +158,7 @@ public final class ModuleConditions {
 
     private Condition ended(String module) {
         ModuleHome place = home.module(module);
+        stopCauses.remove(module);
         if (endings.wasShutDown(place)) {
             return Condition.shutDown(copy(place));
         }
@@ -160,7 +169,22 @@ public final class ModuleConditions {
                         : ending.ordered() || !StartMark.of(place).isSet()
                                 ? Condition.End.ORDERED
                                 : Condition.End.BY_ITSELF;
+        if (end == Condition.End.BY_ITSELF) {
+            readStopCauses(place);
+        }
         return Condition.stopped(copy(place), end, ending.ordered() ? "" : ending.reason());
+    }
+
+    private void readStopCauses(ModuleHome module) {
+        try {
+            stopCauses.put(module.name(), ProblemFile.stopCauses(module).read());
+        } catch (IOException e) {
+            LOG.log(
+                    System.Logger.Level.ERROR,
+                    "the cause of the stop of {0} cannot be read: {1}",
+                    module.name(),
+                    e);
+        }
     }
 
     private static Condition.Copy copy(ModuleHome module) {

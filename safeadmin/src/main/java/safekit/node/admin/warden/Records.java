@@ -3,7 +3,7 @@ package safekit.node.admin.warden;
 import java.io.IOException;
 import java.util.List;
 import safekit.core.message.CommandLogLine;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Problem;
 import safekit.node.store.CommandLog;
 import safekit.node.store.LogEntry;
 import safekit.node.store.ModuleLog;
@@ -27,7 +27,7 @@ public interface Records {
     List<CommandLog.Entry> commandLog(int count) throws IOException;
 
     /** What {@code safekit status} reports while the command log cannot be written. */
-    default List<ReportedProblem> problems() {
+    default List<Problem> problems() {
         return List.of();
     }
 

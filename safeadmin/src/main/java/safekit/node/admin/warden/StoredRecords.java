@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import safekit.core.message.CommandLogLine;
 import safekit.core.message.Message;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Problem;
 import safekit.node.home.Home;
 import safekit.node.store.CommandLog;
 import safekit.node.store.Dates;
@@ -45,7 +45,7 @@ public final class StoredRecords implements Records, AutoCloseable {
     }
 
     @Override
-    public List<ReportedProblem> problems() {
+    public List<Problem> problems() {
         return commands.problems();
     }
 

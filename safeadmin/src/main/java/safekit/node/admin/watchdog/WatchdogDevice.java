@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import safekit.core.problem.Text;
 import safekit.core.protection.WatchdogTimer.Action;
 
 /**
@@ -78,7 +79,7 @@ final class WatchdogDevice {
     }
 
     /** The cause and the correction if the device's own timeout is too short, else null. */
-    @Nullable String shortTimeout() throws IOException {
+    @Nullable Text shortTimeout() throws IOException {
         return WatchdogDriver.of(path, sysfs).shortTimeout();
     }
 }

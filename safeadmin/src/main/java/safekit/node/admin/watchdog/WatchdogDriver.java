@@ -1,10 +1,13 @@
 package safekit.node.admin.watchdog;
 
+import static safekit.core.problem.Text.phrase;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import safekit.core.problem.Text;
 
 /**
  * The settings of a watchdog device's driver. They come from sysfs, because opening the device
@@ -44,7 +47,7 @@ record WatchdogDriver(Path directory) {
     }
 
     /** The cause and the correction if the device's timeout is known and too short, else null. */
-    @Nullable String shortTimeout() throws IOException {
+    @Nullable Text shortTimeout() throws IOException {
         String seconds = read("timeout");
         // A driver that does not know its timeout reports 0.
         if (seconds == null
@@ -52,14 +55,11 @@ record WatchdogDriver(Path directory) {
                 || Integer.parseInt(seconds) >= MIN_TIMEOUT_SECONDS) {
             return null;
         }
-        String correction =
+        Text correction =
                 directory.endsWith(IPMI)
-                        ? "write 60 to %s, and add \"options ipmi_watchdog timeout=60\" to a file in /etc/modprobe.d"
-                                .formatted(directory.resolve("timeout"))
-                        : "set the driver's parameter timeout or heartbeat (see modinfo) in /etc/modprobe.d, and reboot";
-        return ("The device resets the node after %s s without a keepalive, so a short pause or a"
-                        + " restart of safeadmin can cause a reset. Raise its timeout to at least %d s: %s.")
-                .formatted(seconds, MIN_TIMEOUT_SECONDS, correction);
+                        ? phrase("watchdog.ipmi", directory.resolve("timeout"))
+                        : phrase("watchdog.parameter");
+        return phrase("watchdog.short", seconds, MIN_TIMEOUT_SECONDS, correction);
     }
 
     private @Nullable String read(String setting) throws IOException {

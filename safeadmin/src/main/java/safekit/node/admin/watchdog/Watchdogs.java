@@ -1,7 +1,7 @@
 package safekit.node.admin.watchdog;
 
 import static java.lang.System.Logger.Level.ERROR;
-import static safekit.core.status.ReportedProblem.NODE;
+import static safekit.core.problem.Text.phrase;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,10 +19,12 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.network.Heart;
 import safekit.core.config.module.network.Watchdog;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Text;
 import safekit.core.protection.WatchdogTimer;
 import safekit.core.protection.WatchdogTimer.Action;
-import safekit.core.status.Matter;
-import safekit.core.status.ReportedProblem;
 import safekit.node.admin.install.Modules;
 import safekit.node.home.Home;
 import safekit.node.problem.ProblemBoard;
@@ -38,8 +40,6 @@ public final class Watchdogs implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Path SYSFS = Path.of("/sys");
 
-    private record DeviceProblem(boolean usable, String what, String cause) {}
-
     private final Home home;
     private final Modules modules;
     private final Supplier<List<String>> started;
@@ -47,7 +47,7 @@ public final class Watchdogs implements AutoCloseable {
 
     // Only the watchdog thread uses these.
     private final Map<String, Watched> watched = new HashMap<>();
-    private List<ReportedProblem> reported = List.of();
+    private List<Problem> reported = List.of();
 
     /** Guarded by this. */
     private final Map<String, WatchdogDevice> devices = new HashMap<>();
@@ -76,8 +76,8 @@ public final class Watchdogs implements AutoCloseable {
                 check();
             } catch (IOException | RuntimeException e) {
                 // An error says nothing about the application, so it must not reset the node.
-                Map<String, DeviceProblem> _ = drive(Map.of());
-                report(List.of(problem("", "the watchdog of " + NODE + " is off", e + ".", "")));
+                Map<String, Problem> _ = drive(Map.of());
+                report(List.of(ProblemCode.WATCHDOG_OFF.here().with("error", e)));
             }
             LockSupport.parkNanos(INTERVAL.toNanos());
         }
@@ -100,15 +100,15 @@ public final class Watchdogs implements AutoCloseable {
                 actions.merge(config.device(), module.action, Action::combine);
             }
         }
-        Map<String, DeviceProblem> failures = drive(actions);
-        var problems = new ArrayList<ReportedProblem>();
+        Map<String, Problem> failures = drive(actions);
+        var problems = new ArrayList<Problem>();
         watched.values().forEach(module -> problems.addAll(module.problems(failures)));
         report(problems);
     }
 
     /** Applies the actions and releases all other devices. Returns the problems by device. */
-    private synchronized Map<String, DeviceProblem> drive(Map<String, Action> actions) {
-        var failures = new HashMap<String, DeviceProblem>();
+    private synchronized Map<String, Problem> drive(Map<String, Action> actions) {
+        var failures = new HashMap<String, Problem>();
         for (var entry : Map.copyOf(devices).entrySet()) {
             String path = entry.getKey();
             if (!actions.containsKey(path)) {
@@ -129,12 +129,14 @@ public final class Watchdogs implements AutoCloseable {
                     devices.computeIfAbsent(path, _ -> new WatchdogDevice(Path.of(path), SYSFS));
             try {
                 device.apply(entry.getValue());
-                String cause = device.shortTimeout();
-                if (cause != null) {
-                    String what =
-                            "the timeout of the watchdog %s on %s is too short"
-                                    .formatted(path, NODE);
-                    failures.put(path, new DeviceProblem(true, what, cause));
+                Text advice = device.shortTimeout();
+                if (advice != null) {
+                    failures.put(
+                            path,
+                            ProblemCode.WATCHDOG_TIMEOUT_SHORT
+                                    .here()
+                                    .about(path)
+                                    .with("advice", advice));
                 }
             } catch (IOException e) {
                 failures.put(path, unusable(path, String.valueOf(e.getMessage())));
@@ -143,43 +145,34 @@ public final class Watchdogs implements AutoCloseable {
         return failures;
     }
 
-    private static DeviceProblem unusable(String device, String failure) {
-        String advice =
-                failure.contains("busy")
-                        ? " Another program uses it, such as systemd with RuntimeWatchdogSec."
-                                + " Turn that off, or choose another device in <watchdog>."
-                        : " Load a watchdog driver without nowayout, or correct <watchdog>.";
-        return new DeviceProblem(
-                false,
-                NODE + " cannot use the watchdog " + device,
-                "Opening or writing it failed: " + failure + "." + advice);
+    private static Problem unusable(String device, String failure) {
+        return ProblemCode.WATCHDOG_UNUSABLE
+                .here()
+                .about(device)
+                .with("error", failure)
+                .with(
+                        "advice",
+                        failure.contains("busy")
+                                ? phrase("watchdog.busy")
+                                : phrase("watchdog.driver"));
     }
 
-    private void report(List<ReportedProblem> problems) {
-        for (ReportedProblem problem : problems) {
+    private void report(List<Problem> problems) {
+        for (Problem problem : problems) {
             if (!reported.contains(problem)) {
-                Matter matter = problem.reportedBy("this node");
-                LOG.log(ERROR, "{0}. {1}", matter.what(), matter.cause());
+                Problem named = problem.reportedBy("this node");
+                LOG.log(ERROR, "{0}. {1}", named.what(), named.cause());
             }
         }
         reported = problems;
         board.replace("watchdog", problems);
     }
 
-    private static ReportedProblem problem(
-            String module, String what, String cause, String command) {
-        List<Matter.Step> steps =
-                command.isEmpty() ? List.of() : List.of(new Matter.Step("", "", command));
-        return new ReportedProblem(
-                new Matter(Matter.Level.ATTENTION, module, what, cause, steps),
-                ReportedProblem.Impact.NONE);
-    }
-
     /** Disarms all devices for good. */
     @Override
     public void close() {
         closed = true;
-        Map<String, DeviceProblem> _ = drive(Map.of());
+        Map<String, Problem> _ = drive(Map.of());
     }
 
     /** A started module, with or without a watchdog: one can be added while it runs. */
@@ -222,29 +215,31 @@ public final class Watchdogs implements AutoCloseable {
             }
         }
 
-        List<ReportedProblem> problems(Map<String, DeviceProblem> failures) {
+        List<Problem> problems(Map<String, Problem> failures) {
             Watchdog current = config;
             if (current == null) {
                 return List.of();
             }
             boolean resets = current.mode() == Watchdog.Mode.RESET;
-            DeviceProblem device = resets ? failures.get(current.device()) : null;
-            if (device != null && (!device.usable() || action != Action.EXPIRE)) {
-                return List.of(
-                        problem(name, device.what(), device.cause(), WatchdogDriver.SHOW_SETTINGS));
+            Problem device = resets ? failures.get(current.device()) : null;
+            if (device != null
+                    && (device.code() == ProblemCode.WATCHDOG_UNUSABLE
+                            || action != Action.EXPIRE)) {
+                return List.of(device.in(name).fixedBy(Fix.run(WatchdogDriver.SHOW_SETTINGS)));
             }
             if (action != Action.EXPIRE) {
                 return List.of();
             }
-            String what =
-                    resets
-                            ? "the watchdog is about to reset " + NODE
-                            : "the watchdog would have reset " + NODE + " (mode=\"log\")";
-            String cause =
-                    "The node lost the primary role of %s, and stop_prim did not succeed within %d s."
-                                    .formatted(name, current.timeout().toSeconds())
-                            + " The application may still be running: end it, then stop the module.";
-            return List.of(problem(name, what, cause, "safekit stop -m " + name));
+            return List.of(
+                    ProblemCode.WATCHDOG_EXPIRED
+                            .here()
+                            .in(name)
+                            .with(
+                                    "action",
+                                    resets ? phrase("watchdog.resets") : phrase("watchdog.logs"))
+                            .with("mode", resets ? "" : "(mode=\"log\")")
+                            .with("seconds", current.timeout().toSeconds())
+                            .fixedBy(Fix.run("safekit stop -m " + name)));
         }
     }
 }

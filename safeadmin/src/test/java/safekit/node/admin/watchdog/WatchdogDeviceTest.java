@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,11 +66,14 @@ class WatchdogDeviceTest {
         assertThat(device.shortTimeout()).isNull();
         set(directory.resolve("module/ipmi_watchdog/parameters"), "timeout", "10");
         set(directory.resolve("class/watchdog/watchdog1"), "timeout", "60");
-        assertThat(device.shortTimeout()).contains("after 10 s", "options ipmi_watchdog");
+        assertThat(Objects.requireNonNull(device.shortTimeout()).english())
+                .contains("after 10 s", "options ipmi_watchdog");
         set(directory.resolve("class/watchdog/watchdog0"), "timeout", "30");
         assertThat(device.shortTimeout()).isNull();
         set(directory.resolve("class/watchdog/watchdog0"), "timeout", "29");
-        assertThat(device.shortTimeout()).contains("after 29 s").doesNotContain("ipmi");
+        assertThat(Objects.requireNonNull(device.shortTimeout()).english())
+                .contains("after 29 s")
+                .doesNotContain("ipmi");
     }
 
     private static void set(Path driver, String setting, String value) throws IOException {

@@ -21,6 +21,7 @@ import safekit.linux.process.ProcessIdentity;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.maintenance.CommandRuns;
 import safekit.node.admin.maintenance.MaintenanceKeeper;
+import safekit.node.admin.maintenance.TimedOptions;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.supervision.ModuleStates;
@@ -77,20 +78,8 @@ public final class MaintenanceHandlers {
     }
 
     private void on(Call call) throws IOException, CommandFailed {
-        String duration = call.get(MaintenanceOperations.DURATION);
-        Long seconds = Window.seconds(duration);
-        if (seconds == null) {
-            throw new CommandFailed(
-                    Problem.Code.INVALID_ARGUMENT,
-                    "--for takes a duration of at most a year, such as 30m, 2h or 1d, not '%s'"
-                            .formatted(duration));
-        }
-        String reason = call.text(MaintenanceOperations.REASON);
-        if (reason.codePointCount(0, reason.length()) > Window.REASON_LENGTH) {
-            throw new CommandFailed(
-                    Problem.Code.INVALID_ARGUMENT,
-                    "--reason takes at most %d characters".formatted(Window.REASON_LENGTH));
-        }
+        long seconds = TimedOptions.seconds(call.get(MaintenanceOperations.DURATION));
+        String reason = TimedOptions.reason(call.text(MaintenanceOperations.REASON));
         ModuleHome module = modules.requiredActive(call.module());
         long now = System.currentTimeMillis();
         Window window =

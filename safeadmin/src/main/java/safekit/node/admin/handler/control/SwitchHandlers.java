@@ -9,7 +9,7 @@ import safekit.api.Common;
 import safekit.api.catalog.SwitchOperations;
 import safekit.api.control.BootSettings;
 import safekit.api.control.MonitoredProcessList;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Problem;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.maintenance.MaintenanceKeeper;
 import safekit.node.admin.operation.Call;
@@ -37,8 +37,8 @@ public record SwitchHandlers(Home home, Modules modules, Supervisor supervisor, 
     }
 
     /** The switches that are off, with who set them and when, for {@code safekit status}. */
-    public List<ReportedProblem> notices() throws IOException {
-        var notices = new ArrayList<ReportedProblem>();
+    public List<Problem> notices() throws IOException {
+        var notices = new ArrayList<Problem>();
         for (String module : modules.configured()) {
             for (String name : UserSetting.ALL) {
                 UserSetting setting = UserSetting.of(home.module(module), name);

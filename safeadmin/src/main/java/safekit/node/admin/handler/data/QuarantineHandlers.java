@@ -10,17 +10,17 @@ import java.util.Locale;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import safekit.api.CommandFailed;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.QuarantineOperations;
 import safekit.api.data.QuarantineContents;
 import safekit.api.data.QuarantineList;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.replication.ReplicatedDirectory;
+import safekit.core.problem.Problem;
 import safekit.core.quarantine.Manifest;
 import safekit.core.quarantine.ManifestLine;
 import safekit.core.quarantine.QuarantineReason;
 import safekit.core.status.QuarantineProblems;
-import safekit.core.status.ReportedProblem;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
@@ -46,8 +46,8 @@ public record QuarantineHandlers(Home home, Modules modules, Supervisor supervis
     }
 
     /** What status reports about the quarantines that nobody has acknowledged. */
-    public List<ReportedProblem> problems() throws IOException {
-        var problems = new ArrayList<ReportedProblem>();
+    public List<Problem> problems() throws IOException {
+        var problems = new ArrayList<Problem>();
         for (String module : modules.installed().keySet()) {
             var all = new Quarantines(home.module(module).quarantine());
             var open = new TreeMap<String, QuarantineReason>();
@@ -153,7 +153,7 @@ public record QuarantineHandlers(Home home, Modules modules, Supervisor supervis
      */
     private void restore(Call call) throws IOException, CommandFailed {
         if (!call.caller().isRoot()) {
-            throw new CommandFailed(Problem.Code.FORBIDDEN, "restore gives files their owners")
+            throw new CommandFailed(Code.FORBIDDEN, "restore gives files their owners")
                     .because("only root may do that");
         }
         Quarantines all = of(call);
@@ -169,7 +169,7 @@ public record QuarantineHandlers(Home home, Modules modules, Supervisor supervis
         if (Files.exists(to)) {
             try (Stream<Path> entries = Files.list(to)) {
                 if (entries.findAny().isPresent()) {
-                    throw new CommandFailed(Problem.Code.CONFLICT, to + " is not empty")
+                    throw new CommandFailed(Code.CONFLICT, to + " is not empty")
                             .because("nothing is written over files");
                 }
             }
@@ -186,7 +186,7 @@ public record QuarantineHandlers(Home home, Modules modules, Supervisor supervis
                 Path directory = Path.of(each.directory());
                 if (to.startsWith(Files.exists(directory) ? directory.toRealPath() : directory)) {
                     throw new CommandFailed(
-                            Problem.Code.INVALID_ARGUMENT,
+                            Code.INVALID_ARGUMENT,
                             "%s is inside %s, which the module %s replicates"
                                     .formatted(to, directory, name));
                 }
@@ -201,14 +201,14 @@ public record QuarantineHandlers(Home home, Modules modules, Supervisor supervis
         List<String> ids = every ? all.ids() : List.of(existingId(all, call));
         if (every && !call.has(QuarantineOperations.CONFIRMED)) {
             throw new CommandFailed(
-                            Problem.Code.INVALID_ARGUMENT,
+                            Code.INVALID_ARGUMENT,
                             "this removes %d quarantines for ever".formatted(ids.size()))
                     .advise("%s", "safekit quarantine purge all yes -m " + module.name());
         }
         for (String id : ids) {
             if (supervisor.runs(module.name()) && !all.complete(id)) {
                 throw new CommandFailed(
-                                Problem.Code.CONFLICT,
+                                Code.CONFLICT,
                                 "the quarantine %s may still be filled".formatted(id))
                         .advise(
                                 "stop the module first with %s",
@@ -224,7 +224,7 @@ public record QuarantineHandlers(Home home, Modules modules, Supervisor supervis
         List<String> ids = all.ids();
         if (!ids.contains(id)) {
             throw new CommandFailed(
-                    Problem.Code.NOT_FOUND,
+                    Code.NOT_FOUND,
                     "there is no quarantine '%s' on this node%s"
                             .formatted(
                                     id,

@@ -7,6 +7,7 @@ import safekit.api.Common;
 import safekit.api.catalog.MonitoringOperations;
 import safekit.api.monitoring.HealthFacts;
 import safekit.api.monitoring.HealthReport;
+import safekit.core.problem.Language;
 import safekit.node.admin.health.HealthChecker;
 import safekit.node.admin.health.LocalFacts;
 import safekit.node.admin.install.Modules;
@@ -26,7 +27,8 @@ public record HealthHandlers(Modules modules, LocalFacts facts, HealthChecker ch
         return checker.report(
                 call.has(Common.MODULE)
                         ? List.of(modules.requiredActive(call.module()).name())
-                        : modules.configured());
+                        : modules.configured(),
+                Language.of(call.get(MonitoringOperations.PROBLEM_LANGUAGE)));
     }
 
     private HealthFacts collectFacts(Call call) throws IOException, CommandFailed {

@@ -8,18 +8,22 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.MonitoringOperations;
 import safekit.api.catalog.SuggestedCommands;
 import safekit.api.monitoring.ClusterStatus;
 import safekit.api.monitoring.NodeStatus;
-import safekit.core.compare.Difference;
 import safekit.core.farm.MemberTable;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Language;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Severity;
 import safekit.core.status.Condition;
 import safekit.core.status.Judgement;
-import safekit.core.status.Matter;
 import safekit.core.status.Member;
-import safekit.core.status.StatusReport;
+import safekit.core.status.MemberText;
+import safekit.core.status.Verdict;
 import safekit.node.admin.health.CurrentMembers;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.operation.Call;
@@ -29,6 +33,7 @@ import safekit.node.admin.table.LocalModules;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.home.Home;
+import safekit.node.store.Dates;
 
 /**
  * Reports where modules run, whether their data is safe, and what to fix (docs/manual/status.md).
@@ -39,28 +44,36 @@ public record StatusHandlers(
         ClusterCommands cluster,
         KnownNodes nodes,
         LocalModules local,
-        CurrentMembers current) {
+        CurrentMembers current,
+        ProblemHistory history) {
 
     public void register(Handlers handlers) {
         handlers.add(
                 MonitoringOperations.STATUS,
-                call -> ClusterStatus.of(status(call), SuggestedCommands::parse));
-        handlers.add(MonitoringOperations.STATUS_NODE, _ -> new NodeStatus(local.asMember("")));
+                call ->
+                        ClusterStatus.of(
+                                status(call),
+                                SuggestedCommands::parse,
+                                Language.of(call.get(MonitoringOperations.PROBLEM_LANGUAGE)),
+                                Dates.now().getEpochSecond()));
+        handlers.add(
+                MonitoringOperations.STATUS_NODE,
+                _ -> new NodeStatus(MemberText.print(local.asMember(""))));
     }
 
     /** Before it reports that all is well, it has the other nodes confirm that. */
-    private StatusReport status(Call call) throws IOException, CommandFailed {
+    Verdict status(Call call) throws IOException, CommandFailed {
         String module = call.has(Common.MODULE) ? Modules.valid(call.module()) : null;
         Cluster applied = cluster.current();
         if (applied == null) {
-            return cluster.statusWithoutCluster();
+            return history.date(cluster.statusWithoutCluster());
         }
         var checked = new TreeMap<String, Member>();
         checked.put(applied.ownNode(), local.asMember(applied.ownNode()));
-        StatusReport report = limited(report(applied, checked), module);
+        Verdict report = limited(report(applied, checked), module);
         var others = new ArrayList<>(applied.config().nodes());
         others.remove(applied.ownNode());
-        if (report.level() != Matter.Level.WELL || others.isEmpty()) {
+        if (report.severity() != Severity.NOTICE || others.isEmpty()) {
             return report;
         }
         checked.putAll(current.ask(others));
@@ -72,25 +85,24 @@ public record StatusHandlers(
      *
      * @param own this node, under any name
      */
-    public StatusReport lastKnown(Member own) throws IOException, CommandFailed {
+    public Verdict lastKnown(Member own) throws IOException, CommandFailed {
         Cluster applied = cluster.current();
         if (applied == null) {
-            return cluster.statusWithoutCluster();
+            return history.date(cluster.statusWithoutCluster());
         }
         String node = applied.ownNode();
         return report(applied, Map.of(node, new Member(node, "", own.modules(), own.problems())));
     }
 
-    private static StatusReport limited(StatusReport all, @Nullable String module)
-            throws CommandFailed {
+    private static Verdict limited(Verdict all, @Nullable String module) throws CommandFailed {
         if (module == null) {
             return all;
         }
-        StatusReport report = Judgement.limitedTo(module, all);
+        Verdict report = Judgement.limitedTo(module, all);
         if (report.modules().isEmpty()
-                && report.matters().stream().noneMatch(each -> each.module().equals(module))) {
+                && report.problems().stream().noneMatch(each -> each.module().equals(module))) {
             throw new CommandFailed(
-                            Problem.Code.NOT_FOUND,
+                            Code.NOT_FOUND,
                             "the module %s is not configured on any reachable node"
                                     .formatted(module))
                     .advise("%s lists the modules", "safekit status");
@@ -102,7 +114,7 @@ public record StatusHandlers(
      * @param checked the nodes that have just checked themselves; for the others, the tables that
      *     they last sent are used
      */
-    private StatusReport report(Cluster applied, Map<String, Member> checked)
+    private Verdict report(Cluster applied, Map<String, Member> checked)
             throws IOException, CommandFailed {
         Map<String, String> unreachable = nodes.silent();
         var tables = new TreeMap<String, MemberTable>();
@@ -119,9 +131,9 @@ public record StatusHandlers(
                 members.add(new Member(node, "", modulesOf(table), table.problems()));
             }
         }
-        List<Matter> problems = unconfiguredModules();
-        nodes.differences().forEach(each -> problems.add(problem(each)));
-        return Judgement.of(applied.ownNode(), members, problems);
+        List<Problem> problems = unconfiguredModules(applied.ownNode());
+        nodes.differences().forEach(each -> problems.add(each.toProblem()));
+        return history.date(Judgement.of(applied.ownNode(), members, problems));
     }
 
     private static List<Member.ConfiguredModule> modulesOf(MemberTable table) {
@@ -134,29 +146,17 @@ public record StatusHandlers(
         return configured;
     }
 
-    private static Matter problem(Difference difference) {
-        return new Matter(
-                Matter.Level.ATTENTION,
-                difference.module(),
-                difference.sentence(),
-                difference.advice() + ":",
-                difference.nodes().stream()
-                        .map(node -> new Matter.Step("", node, difference.command()))
-                        .toList());
-    }
-
     /** The modules that are installed on this node and were never configured. */
-    private List<Matter> unconfiguredModules() throws IOException {
-        var problems = new ArrayList<Matter>();
+    private List<Problem> unconfiguredModules(String self) throws IOException {
+        var problems = new ArrayList<Problem>();
         for (String name : modules.installed().keySet()) {
             if (!modules.isConfigured(name)) {
                 problems.add(
-                        new Matter(
-                                Matter.Level.ATTENTION,
-                                name,
-                                "it is installed here and not configured",
-                                "Edit %s, then apply it.".formatted(home.module(name).userconfig()),
-                                List.of(new Matter.Step("", "", "safekit config -m " + name))));
+                        ProblemCode.NOT_CONFIGURED
+                                .on(self)
+                                .in(name)
+                                .with("file", home.module(name).userconfig())
+                                .fixedBy(Fix.run("safekit config -m " + name)));
             }
         }
         return problems;

@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.Role;
-import safekit.core.status.Matter;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
 import safekit.core.web.DefineLines;
 import safekit.core.web.InvalidLine;
 import safekit.core.web.SessionStamps;
@@ -285,36 +286,32 @@ public final class Accounts {
         }
     }
 
-    List<ReportedProblem> problems() throws IOException {
+    List<Problem> problems() throws IOException {
         refresh();
-        var problems = new ArrayList<ReportedProblem>();
+        var problems = new ArrayList<Problem>();
         for (Work<?> check : List.<Work<?>>of(this::config, this::users)) {
             try {
                 Object _ = locked(check);
             } catch (CommandFailed broken) {
                 problems.add(
-                        problem(
-                                Matter.Level.ATTENTION,
-                                "the web service of {node} refuses logins that depend on a broken file",
-                                broken.problem().message() + ": " + broken.problem().cause() + ".",
-                                new Matter.Step("after fixing the file", "", RESTART)));
+                        ProblemCode.WEB_FILE_INVALID
+                                .here()
+                                .with(
+                                        "error",
+                                        broken.problem().message()
+                                                + ": "
+                                                + broken.problem().cause())
+                                .fixedBy(Fix.run(RESTART).when("when.corrected")));
             }
         }
         for (Path backup : Backups.in(files.directory())) {
             problems.add(
-                    problem(
-                            Matter.Level.WELL,
-                            "web settings of {node} were replaced by those of another node",
-                            "The former file was saved as " + backup + ".",
-                            new Matter.Step("if it is no longer needed", "", "rm " + backup)));
+                    ProblemCode.WEB_SETTINGS_REPLACED
+                            .here()
+                            .about(backup)
+                            .fixedBy(Fix.run("rm " + backup).when("when.unneeded")));
         }
         return problems.stream().distinct().toList();
-    }
-
-    private static ReportedProblem problem(
-            Matter.Level level, String what, String cause, Matter.Step step) {
-        return new ReportedProblem(
-                new Matter(level, "", what, cause, List.of(step)), ReportedProblem.Impact.NONE);
     }
 
     private static @Nullable Account account(String name, User user) {

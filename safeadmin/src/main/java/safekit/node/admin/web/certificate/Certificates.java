@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.web.WebSettings;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Problem;
 import safekit.core.web.CertificateRules;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.web.account.SharedEntries;
@@ -264,13 +264,13 @@ public final class Certificates implements AutoCloseable {
     }
 
     /** Also notices changed files, because the problem board polls it. */
-    List<ReportedProblem> problems() {
+    List<Problem> problems() {
         State state = active.reload();
         String cause = failure;
         if ((cause == null && !state.files().hasServerFiles()) || names.isPlainHttp()) {
             return List.of();
         }
-        var problems = new ArrayList<ReportedProblem>();
+        var problems = new ArrayList<Problem>();
         if (cause != null) {
             problems.add(CertificateRules.notIssued(cause));
         }
@@ -278,7 +278,7 @@ public final class Certificates implements AutoCloseable {
         if (state.defect() != null) {
             problems.add(CertificateRules.unusable(state.defect()));
         } else if (state.identity() != null) {
-            ReportedProblem dates = CertificateRules.problem(state.identity().facts(), now);
+            Problem dates = CertificateRules.problem(state.identity().facts(), now);
             if (dates != null) {
                 problems.add(dates);
             }

@@ -5,18 +5,17 @@ import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.web.WebServiceStatus;
 import safekit.api.web.WebSettings;
 import safekit.api.web.WebSettings.Transport;
-import safekit.core.status.Matter;
-import safekit.core.status.ReportedProblem;
+import safekit.core.problem.Fix;
+import safekit.core.problem.ProblemCode;
 import safekit.node.admin.service.ServiceControl;
 import safekit.node.admin.service.ServiceControl.State;
 import safekit.node.admin.supervision.BootMark;
@@ -149,16 +148,14 @@ public final class WebService implements AutoCloseable {
             lastInOrder = System.nanoTime();
             board.clear(PROBLEM_KEY);
         } else if (System.nanoTime() - lastInOrder > START_TIMEOUT.toNanos()) {
-            var matter =
-                    new Matter(
-                            Matter.Level.ATTENTION,
-                            "",
-                            "The web service on " + ReportedProblem.NODE + " is not listening",
-                            "Modules are not affected. Cause: " + cause,
-                            List.of(
-                                    new Matter.Step("", "", control.logCommand()),
-                                    new Matter.Step("", "", "safekit webserver restart")));
-            board.raise(PROBLEM_KEY, new ReportedProblem(matter, ReportedProblem.Impact.NONE));
+            board.raise(
+                    PROBLEM_KEY,
+                    ProblemCode.WEB_SERVICE_DOWN
+                            .here()
+                            .with("error", cause)
+                            .fixedBy(
+                                    Fix.run(control.logCommand()),
+                                    Fix.run("safekit webserver restart")));
         }
     }
 
@@ -242,15 +239,15 @@ public final class WebService implements AutoCloseable {
 
     private synchronized WebSettings usableSettings() throws IOException, CommandFailed {
         if (closed) {
-            throw new CommandFailed(Problem.Code.BUSY, "safeadmin is shutting down");
+            throw new CommandFailed(Code.BUSY, "safeadmin is shutting down");
         }
         WebSettings current = refreshSettings();
         if (current == null) {
-            throw new CommandFailed(Problem.Code.CONFLICT, "the web service is not set up")
+            throw new CommandFailed(Code.CONFLICT, "the web service is not set up")
                     .advise("set it up with %s", "safekit webservercfg");
         }
         if (current.transport() == Transport.NONE) {
-            throw new CommandFailed(Problem.Code.CONFLICT, "the web service cannot start")
+            throw new CommandFailed(Code.CONFLICT, "the web service cannot start")
                     .because(Objects.requireNonNullElse(current.obstacle(), ""));
         }
         return current;
@@ -263,7 +260,7 @@ public final class WebService implements AutoCloseable {
             State state = control.state();
             Duration waited = Duration.ofNanos(System.nanoTime() - begin);
             if (hasFailedToStart(state, presence.find(current), waited)) {
-                throw new CommandFailed(Problem.Code.FAILED, "the web service did not start")
+                throw new CommandFailed(Code.FAILED, "the web service did not start")
                         .because(cause(current, state))
                         .advise("see its log with %s", control.logCommand());
             }

@@ -144,6 +144,18 @@ public final class WebSettingsSource {
                 obstacle);
     }
 
+    /** The console at this node's first address in the cluster; null if it is not set up. */
+    public @Nullable String consoleUrl() {
+        WebSettings now = current();
+        String address = clusterAddresses().stream().findFirst().orElse(now.node());
+        String host = address.contains(":") ? "[" + address + "]" : address;
+        return switch (now.transport()) {
+            case NONE -> null;
+            case HTTP -> "http://%s:%d/console/".formatted(host, PublicPages.PORT);
+            case HTTPS -> "https://%s:%d/console/".formatted(host, now.httpsPort());
+        };
+    }
+
     private List<String> hostNames(WebConfig config) {
         var names = new ArrayList<>(List.of("localhost", "::1", hostName(), nodeName()));
         names.addAll(clusterAddresses());

@@ -2,6 +2,7 @@ package safekit.node.admin.handler.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static safekit.core.problem.Text.phrase;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,11 +22,13 @@ import safekit.core.health.ModuleHealth;
 import safekit.core.health.NodeFacts;
 import safekit.core.maintenance.Reports;
 import safekit.core.maintenance.Window;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Language;
+import safekit.core.problem.ProblemCodec;
+import safekit.core.problem.Text;
 import safekit.core.status.Condition;
 import safekit.core.status.Judgement;
-import safekit.core.status.Matter;
 import safekit.core.status.Member;
-import safekit.core.status.ReportedProblem;
 import safekit.node.admin.operation.Json;
 
 /** The text and JSON forms on which users' scripts rely. */
@@ -52,7 +55,7 @@ class ResultFormsTest {
                         "what":"node2 is unreachable: it is off",\
                         "cause":"Check that it is powered on, that its network is up and that safeadmin is running.",\
                         "steps":[{"when":"","node":"node2","command":"safekit status",\
-                        "action":{"operation":"status","module":"","arguments":{}}}]}""");
+                        "action":{"operation":"status","module":"","arguments":{}}}],""");
     }
 
     @Test
@@ -64,14 +67,14 @@ class ResultFormsTest {
                                 reports.window("db", window, 61_000),
                                 reports.drained("bob", 0, List.of()),
                                 reports.switchedOff("db", "checker", "carol", 1))
-                        .map(ReportedProblem::print)
+                        .map(ProblemCodec::print)
                         .toList();
         var other =
                 new Member(
                         "node2",
                         "",
                         member("node2", "SECOND").modules(),
-                        ReportedProblem.parseAll(sent));
+                        ProblemCodec.parseAll(sent));
 
         assertThat(status(other).matters())
                 .extracting(ClusterStatus.Finding::suspension)
@@ -106,38 +109,38 @@ class ResultFormsTest {
 
     @Test
     void the_health_report_has_a_text_and_a_json_form() {
-        var step = new Matter.Step("", "node2", "safekit -r setids user:postgres:102");
+        var step = Fix.on("node2", "safekit -r setids user:postgres:102");
         var results =
                 List.of(
                         new CheckResult(
                                 CheckResult.Level.OK,
                                 CheckResult.Check.NODES,
-                                "",
-                                "All nodes answered",
-                                "",
-                                List.of()),
+                                phrase("ok.nodes"),
+                                null),
                         new CheckResult(
                                 CheckResult.Level.ERROR,
                                 CheckResult.Check.OWNERS,
-                                "node2",
-                                "a\tb differs",
-                                "Change it.",
-                                List.of(step)));
+                                Text.EMPTY,
+                                ProblemCodec.uncoded("a\tb differs", "Change it.")
+                                        .on("node2")
+                                        .fixedBy(step)));
         var nodes = List.of(new NodeFacts("node1", List.of()), new NodeFacts("node2", List.of()));
         var report =
                 HealthReport.of(
                         "node1",
                         List.of(new ModuleHealth("db", nodes, results)),
-                        SuggestedCommands::parse);
+                        SuggestedCommands::parse,
+                        Language.ENGLISH);
 
         assertThat(report.exitCode()).isEqualTo(1);
         assertThat(text(report))
                 .containsExactly(
                         "[TEST] Module db on node1, node2",
                         "GOOD<[OK]> All nodes answered.",
-                        "BAD<[ERROR]> a?b differs.",
+                        "BAD<[ERROR]> a b differs.",
                         "  Change it.",
                         "    on node2:  safekit -r setids user:postgres:102",
+                        "  [OTHER; manual: problems.md]",
                         "",
                         "BAD<1 error, 0 warnings.>");
         assertThat(Json.write(report))
@@ -171,7 +174,9 @@ class ResultFormsTest {
     private static ClusterStatus status(Member other) {
         return ClusterStatus.of(
                 Judgement.of("node1", List.of(member("node1", "PRIM"), other), List.of()),
-                SuggestedCommands::parse);
+                SuggestedCommands::parse,
+                Language.ENGLISH,
+                0);
     }
 
     private static Member member(String node, String state) {

@@ -58,7 +58,7 @@ class CertificatesTest {
 
     private List<String> problems() {
         return certificates.problems().stream()
-                .map(each -> each.matter().what() + ": " + each.matter().cause())
+                .map(each -> each.what() + ": " + each.cause())
                 .toList();
     }
 

@@ -267,7 +267,7 @@ class WebServiceTest {
         await(() -> Files.readAllLines(log).size() > 3);
         await(() -> !board.all().isEmpty());
 
-        assertThat(board.all().getFirst().matter().cause()).contains("its process has ended");
+        assertThat(board.all().getFirst().cause()).contains("its process has ended");
         service.stop();
         assertThat(board.all()).isEmpty();
     }

@@ -3,114 +3,82 @@ package safekit.core.status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
-import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.service.Mode;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Severity;
+import safekit.core.status.Verdict.Line;
 
-/**
- * The answer to {@code safekit status}: a line for each module, then what needs attention.
- *
- * @param self the node that was asked, or an empty text
- * @param members all nodes of the cluster
- */
-public record StatusReport(
-        String self, List<Member> members, List<Line> modules, List<Matter> matters) {
+/** Lays out the output of {@code safekit status}. It fits 80 columns when names are short. */
+public record StatusText(String self, List<Line> modules, List<ProblemPayload> problems) {
     private static final int WIDTH = 79;
     private static final String INDENT = "  ";
 
-    public StatusReport {
-        members = List.copyOf(members);
-        modules = List.copyOf(modules);
-        matters = List.copyOf(matters);
-    }
-
     /**
-     * The line of one module.
-     *
-     * @param serving the nodes on which the application runs
-     * @param known whether all nodes that may serve are heard
-     * @param data whether both nodes have the data, in a few words
-     * @param safe whether all nodes have the same data now, apart from what is in flight; true when
-     *     nothing is replicated
-     * @param commit as the primary reports it; null unless there is exactly one primary
-     * @param protection null unless the module is a mirror that is started on a reachable node
-     */
-    public record Line(
-            String module,
-            Mode mode,
-            List<String> serving,
-            boolean known,
-            String data,
-            boolean safe,
-            @Nullable CommitState commit,
-            @Nullable ProtectionSummary protection) {
-        public Line {
-            serving = List.copyOf(serving);
-        }
-    }
-
-    /** The level of the worst matter. */
-    public Matter.Level level() {
-        return matters.stream().map(Matter::level).max(Enum::compareTo).orElse(Matter.Level.WELL);
-    }
-
-    /** The exit code of the command, which follows from the worst matter. */
-    public int exitCode() {
-        return level().exitCode();
-    }
-
-    /** The report for people, without colors. It fits 80 columns when names are short. */
-    public List<String> text() {
-        return text((_, words) -> words);
-    }
-
-    /**
-     * The report for people.
-     *
      * @param paint highlights words according to how good or bad their news is
      */
-    public List<String> text(BiFunction<Matter.Level, String, String> paint) {
+    public List<String> lines(BiFunction<Severity, String, String> paint) {
         List<String> text = modules.isEmpty() ? new ArrayList<>() : table(paint);
         List<String> notes = notes();
         if (!notes.isEmpty()) {
             text.add("");
             text.addAll(notes);
         }
-        for (Matter matter : matters) {
+        for (List<ProblemPayload> group : ProblemPayload.grouped(problems)) {
             if (!text.isEmpty()) {
                 text.add("");
             }
-            boolean named = matter.module().isEmpty() || matter.what().contains(matter.module());
-            String about = named ? "" : matter.module() + ": ";
-            var headline = new ArrayList<String>();
-            wrap("", about + matter.what() + (matter.what().endsWith("?") ? "" : "."), headline);
-            boolean notice = matter.level() == Matter.Level.WELL;
-            headline.forEach(line -> text.add(notice ? line : paint.apply(matter.level(), line)));
-            wrap(INDENT, matter.cause(), text);
-            matter.steps().forEach(step -> step(step, text));
+            problem(group.getFirst(), paint, text);
+            if (group.size() > 1) {
+                text.add("As a result:");
+            }
+            group.stream().skip(1).forEach(each -> problem(each, paint, text));
         }
-        if (level() == Matter.Level.WELL) {
+        if (problems.stream().allMatch(StatusText::isNotice)) {
             text.add("");
-            text.add(paint.apply(Matter.Level.WELL, "All is well."));
+            text.add(paint.apply(Severity.NOTICE, "All is well."));
         }
         return text;
     }
 
-    private List<String> table(BiFunction<Matter.Level, String, String> paint) {
+    private void problem(
+            ProblemPayload problem, BiFunction<Severity, String, String> paint, List<String> text) {
+        String words =
+                problem.what().contains(problem.module()) ? problem.what() : problem.headline();
+        var headline = new ArrayList<String>();
+        wrap("", words + (words.endsWith("?") ? "" : "."), headline);
+        Severity severity = problem.critical() ? Severity.CRITICAL : Severity.WARNING;
+        headline.forEach(line -> text.add(isNotice(problem) ? line : paint.apply(severity, line)));
+        wrap(INDENT, problem.cause(), text);
+        problem.steps().forEach(step -> step(step, text));
+        text.add(
+                INDENT
+                        + "[%s, %s; manual: %s]"
+                                .formatted(
+                                        problem.code(),
+                                        problem.severity(),
+                                        ProblemCode.MANUAL_PAGE));
+    }
+
+    private static boolean isNotice(ProblemPayload problem) {
+        return problem.severity().equals(Severity.NOTICE.word());
+    }
+
+    private List<String> table(BiFunction<Severity, String, String> paint) {
         int nameWidth = width(modules.stream().map(Line::module).toList(), "MODULE");
-        int servedWidth = width(modules.stream().map(StatusReport::served).toList(), "SERVED BY");
+        int servedWidth = width(modules.stream().map(StatusText::served).toList(), "SERVED BY");
         String row = "%-" + nameWidth + "s  %-6s  %s  %s";
         String column = "%-" + servedWidth + "s";
         var table = new ArrayList<String>();
         table.add(row.formatted("MODULE", "KIND", column.formatted("SERVED BY"), "DATA"));
         for (Line line : modules) {
             String served = column.formatted(served(line));
-            Matter.Level safety = line.safe() ? Matter.Level.WELL : Matter.Level.ATTENTION;
+            Severity safety = line.safe() ? Severity.NOTICE : Severity.WARNING;
             table.add(
                     row.formatted(
                                     line.module(),
                                     line.mode().word(),
                                     line.serving().isEmpty()
-                                            ? paint.apply(Matter.Level.ATTENTION, served)
+                                            ? paint.apply(Severity.WARNING, served)
                                             : served,
                                     line.mode() == Mode.MIRROR
                                             ? paint.apply(safety, line.data())
@@ -139,7 +107,7 @@ public record StatusReport(
     }
 
     /** Adds a command on a line of its own, so that people can paste it. */
-    private void step(Matter.Step step, List<String> text) {
+    private void step(ProblemPayload.Step step, List<String> text) {
         String place = step.node().equals(self) ? "here:  " : "on " + step.node() + ":  ";
         wrap(INDENT, step.when().isEmpty() ? "" : step.when() + ":", text);
         text.add(INDENT + INDENT + (step.node().isEmpty() ? "" : place) + step.command());

@@ -1,4 +1,6 @@
-package safekit.core.status;
+package safekit.core.problem;
+
+import static safekit.core.problem.Text.phrase;
 
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -26,11 +28,11 @@ public record Suspension(String kind, long since, long until, String author, Str
             Pattern.compile("(?s)suspension=(\\w+);(\\d{1,12});(\\d{1,12});([^;]*);(.*)");
 
     /** Empty if this suspension leaves failover on. */
-    Optional<String> whyFailoverIsOff() {
+    public Optional<Text> whyFailoverIsOff() {
         return switch (kind) {
-            case MAINTENANCE -> Optional.of("the module is in maintenance");
-            case COMMAND -> Optional.of("of safekit maintenance run");
-            case "failover" -> Optional.of("failover is off");
+            case MAINTENANCE -> Optional.of(phrase("off.maintenance"));
+            case COMMAND -> Optional.of(phrase("off.command"));
+            case "failover" -> Optional.of(phrase("off.failover"));
             default -> Optional.empty();
         };
     }

@@ -1,0 +1,71 @@
+package safekit.core.status;
+
+import static safekit.core.problem.Text.phrase;
+
+import java.util.List;
+import safekit.core.config.module.application.MonitoredProcess;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Text;
+
+/** Describes the failures of an application that its scripts, checkers and monitoring reveal. */
+public final class ApplicationProblems {
+    private static final int QUOTED_LINES = 3;
+    private static final int QUOTED_LENGTH = 400;
+
+    private ApplicationProblems() {}
+
+    /** Only a warning: a script that has started the application may end with a failing command. */
+    public static Problem failedScript(String module, String script, String output) {
+        List<String> lines =
+                output.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
+        String last =
+                String.join(
+                        " / ",
+                        lines.subList(Math.max(0, lines.size() - QUOTED_LINES), lines.size()));
+        String quoted =
+                last.length() > QUOTED_LENGTH
+                        ? "..." + last.substring(last.length() - QUOTED_LENGTH)
+                        : last;
+        return ProblemCode.START_SCRIPT_FAILED
+                .here()
+                .in(module)
+                .about(script)
+                .with(
+                        "output",
+                        quoted.isEmpty() ? Text.EMPTY : phrase("application.output", quoted))
+                .fixedBy(
+                        showLog(module),
+                        Fix.run("safekit restart -m " + module).when("when.fixed"));
+    }
+
+    /**
+     * @param error empty if the checker gives no reason
+     */
+    public static Problem checkerDown(String module, String resource, String error) {
+        return ProblemCode.CHECKER_DOWN
+                .here()
+                .in(module)
+                .about(resource)
+                .with("detail", error.isEmpty() ? Text.EMPTY : phrase("detail", error))
+                .fixedBy(showLog(module));
+    }
+
+    public static Problem notRunning(String module, MonitoredProcess process) {
+        return (process.service() ? ProblemCode.SERVICE_DOWN : ProblemCode.PROCESS_DOWN)
+                .here()
+                .in(module)
+                .about(process.name())
+                .fixedBy(showLog(module));
+    }
+
+    /** A failure that has stopped its module, which can no longer be restarted, only started. */
+    public static Problem afterStop(Problem failure) {
+        return failure.fixedBy(showLog(failure.module()));
+    }
+
+    private static Fix showLog(String module) {
+        return Fix.run("safekit log -m " + module);
+    }
+}

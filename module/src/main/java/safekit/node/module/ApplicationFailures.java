@@ -1,0 +1,124 @@
+package safekit.node.module;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import safekit.core.base.DisplayState;
+import safekit.core.base.ModuleState;
+import safekit.core.base.Substate;
+import safekit.core.failover.Resources;
+import safekit.core.message.CalledBy;
+import safekit.core.mirror.Order;
+import safekit.core.problem.Problem;
+import safekit.core.status.ApplicationProblems;
+import safekit.node.problem.ProblemFile;
+
+/**
+ * Reports failed checkers, and remembers a failure during the restart or stop that it causes, when
+ * nothing is being checked. Only the thread of the loop may use it, until the loop has ended.
+ */
+final class ApplicationFailures {
+    private final ModuleParts parts;
+
+    /** By the checker's resource, its last error. */
+    private final Map<String, String> errors = new HashMap<>();
+
+    /** The checkers that were down, and have not been up since. */
+    private final Set<String> failing = new TreeSet<>();
+
+    private @Nullable Problem missingProcess;
+    private @Nullable Order lastOrder;
+    private List<String> lastRuleResources = List.of();
+
+    ApplicationFailures(ModuleParts parts) {
+        this.parts = parts;
+    }
+
+    void checkerError(String resource, String error) {
+        errors.put(resource, error);
+    }
+
+    void ruleActs(List<String> resources) {
+        lastRuleResources = resources;
+    }
+
+    /** Call this before an order is carried out, which resets the checkers. */
+    void ordered(Order order) {
+        noteCheckers();
+        lastOrder = order;
+        missingProcess = order.isBy(CalledBy.ERRD) ? parts.processes().lastMissing() : null;
+    }
+
+    void turned(DisplayState shown) {
+        noteCheckers();
+        if (shown.state() != ModuleState.STOP && shown.substate() != Substate.Transient) {
+            failing.retainAll(parts.checkers().activeResources());
+            missingProcess = null;
+        }
+        parts.problems().replace("application", open());
+    }
+
+    /** Leaves the causes of an automatic stop for safeadmin, which reports them from now on. */
+    void ended() {
+        var causes = new ArrayList<Problem>();
+        Order order = lastOrder;
+        if (order != null && order.counted()) {
+            parts.scripts()
+                    .lastFailedStart()
+                    .filter(each -> order.isBy(each.subject().item()))
+                    .ifPresent(causes::add);
+            // A checker that merely happened to be down is not to blame.
+            failing.retainAll(
+                    order.author().startsWith(Order.FROM_RULE) ? lastRuleResources : List.of());
+            causes.addAll(open());
+        }
+        store(causes.stream().map(ApplicationProblems::afterStop).toList());
+    }
+
+    /**
+     * Forgets the causes of the last stop, which must not be blamed for a crash of this process.
+     */
+    void started() {
+        store(List.of());
+    }
+
+    private void store(List<Problem> causes) {
+        try {
+            ProblemFile.stopCauses(parts.home()).write(causes);
+        } catch (IOException e) {
+            parts.journal().trace("the cause of the stop cannot be stored: " + e.getMessage(), 0);
+        }
+    }
+
+    private void noteCheckers() {
+        for (String resource : parts.checkers().activeResources()) {
+            String value = parts.board().value(resource);
+            // A witness is a part of the protection, which has its own problems.
+            if (value.equals(Resources.DOWN) && !resource.startsWith("splitbrain.")) {
+                failing.add(resource);
+            } else if (value.equals(Resources.UP)) {
+                failing.remove(resource);
+            }
+        }
+    }
+
+    private List<Problem> open() {
+        Stream<Problem> checkers =
+                failing.stream()
+                        .map(
+                                resource ->
+                                        ApplicationProblems.checkerDown(
+                                                parts.home().name(),
+                                                resource,
+                                                errors.getOrDefault(resource, "")));
+        return Stream.concat(Stream.ofNullable(missingProcess), checkers)
+                .map(each -> each.with("restarts", parts.maxLoop().restarts()))
+                .toList();
+    }
+}

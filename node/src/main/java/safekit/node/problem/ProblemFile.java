@@ -1,0 +1,42 @@
+package safekit.node.problem;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCodec;
+import safekit.node.disk.DurableFile;
+import safekit.node.home.ModuleHome;
+
+/** Problems that outlast a process, one on each line. Without problems there is no file. */
+public record ProblemFile(Path file) {
+    /** The failures that made a module stop by itself. */
+    public static ProblemFile stopCauses(ModuleHome module) {
+        return new ProblemFile(module.userVar().resolve("stop.causes"));
+    }
+
+    public List<Problem> read() throws IOException {
+        try {
+            return ProblemCodec.parseAll(
+                    new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().toList());
+        } catch (NoSuchFileException none) {
+            return List.of();
+        }
+    }
+
+    public void write(List<Problem> problems) throws IOException {
+        if (problems.isEmpty()) {
+            Files.deleteIfExists(file);
+        } else {
+            DurableFile.write(
+                    file,
+                    problems.stream()
+                            .map(each -> ProblemCodec.print(each) + "\n")
+                            .collect(Collectors.joining()));
+        }
+    }
+}
