@@ -46,7 +46,7 @@ test('maintenance and a forgotten switch have banners', async ({ page }) => {
   await expect(banners).toContainText(
     /notes is in maintenance.*Set by admin.* ago\. It ends in 4 hr\. Reason: <b>Bob's<\/b> tuning/,
   );
-  await verdictIs(page, 'Planned work is in progress.');
+  await verdictIs(page, 'Planned work or a routine transition is in progress.');
   await expect(module).toContainText('node2 is ready, but automatic failover is off');
 
   await choose(tile(page, node1), 'Stop on node1');
@@ -73,7 +73,8 @@ test('a split brain is the headline, and its remedies repair it', async ({ page 
   await expect(page.getByText('Heartbeat on default Down')).toBeVisible({ timeout: TRANSITION });
   await expect(page.getByText('Heartbeat on private Up')).toBeVisible();
   await expect(page.getByText('can take over, but a heartbeat network is down')).toBeVisible();
-  await verdictIs(page, 'A heartbeat network of notes is down.');
+  await expect(problems).toContainText('HEARTBEAT_DOWN', { timeout: TRANSITION });
+  await verdictIs(page, '1 problem needs attention.');
   await review(page, 'heartbeat-down');
 
   await firewall(`ip saddr { ${node1.address('private')}, ${node2.address('private')} }`);
@@ -257,10 +258,22 @@ test('a failed start script leads from the headline to its output and its repair
   await node1.safekit('-H', 'node1,node2', '-E', 'notes');
   await openConsole(page, node1);
   await run(page, node1, 'Restart on node1');
-  await verdictIs(page, 'A start script of notes has failed.');
+  await verdictIs(page, '1 problem needs attention.');
   await shows(page, node1, 'PRIM Ready');
   expect(await lab.client(`${HEALTH} || echo down`)).toBe('down');
   await review(page, 'start-failed');
+
+  await page.goto(node1.url('/monitoring', 'fr'));
+  const french = page.getByRole('region', { name: 'Problèmes' });
+  await expect(french).toContainText('le script start_prim a échoué sur node1');
+  await expect(french).toContainText('/run/license: No such file');
+  await expect(french).toContainText('Une fois la cause corrigée');
+  await review(page, 'start-failed-french');
+  await expect(french.getByRole('link', { name: 'START_SCRIPT_FAILED' })).toHaveAttribute(
+    'href',
+    /manual\/problems#start_script_failed$/,
+  );
+  await page.goto(node1.url('/monitoring', 'en'));
 
   await page.getByRole('link', { name: 'Show the log of node1' }).click();
   await page.getByText('Script start_prim exited with 1').click();

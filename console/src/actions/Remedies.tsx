@@ -12,6 +12,7 @@ import './actions.css';
 
 /** The steps that fix a problem, in their order. A step with a condition begins a new line. */
 export function Remedies({ steps }: { steps: Schema<'Remedy'>[] }) {
+  const { t } = useTranslation('actions');
   const self = useStatus().data?.node ?? '';
   const module = steps.find((step) => step.action?.module)?.action?.module ?? '';
   const view = useModule(module);
@@ -29,7 +30,7 @@ export function Remedies({ steps }: { steps: Schema<'Remedy'>[] }) {
     <div className="sk-remedies">
       {lines.map(({ when, offers }, line) => (
         <div key={line} className="sk-actions">
-          {when && <span lang="en">{when}:</span>}
+          {when && <span>{t('condition', { when })}</span>}
           {offers.map((offer, index) => (
             <Remedy key={index} offer={offer} view={view} />
           ))}

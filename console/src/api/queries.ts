@@ -1,4 +1,5 @@
 import { QueryClient, queryOptions } from '@tanstack/react-query';
+import { languageQuery } from '../locales/query';
 import { api, result } from './client';
 
 /** Queries are refreshed by events (see useLiveQuery), and a failure is shown at once. */
@@ -11,7 +12,7 @@ export const queryClient = new QueryClient({
 
 export const statusQuery = queryOptions({
   queryKey: ['status'],
-  queryFn: () => result(api().GET('/status')),
+  queryFn: () => result(api().GET('/status', { params: { query: languageQuery() } })),
 });
 
 export const sessionQuery = queryOptions({

@@ -34,7 +34,7 @@ export interface ModuleView {
   /** The level of the module's worst problem. */
   level: string;
   isInMaintenance: boolean;
-  /** A start script has failed without stopping the module. The report makes this only a notice. */
+  /** A start script has failed, so the application may not be running. */
   hasFailedStart: boolean;
   /** While the event stream is interrupted: when the connected node was last heard. */
   staleSince?: number;
@@ -42,9 +42,6 @@ export interface ModuleView {
 
 const DRAWN =
   /^(state\.remote$|heartbeat\.|usersetting\.|farm\..*_0$|rfs\.(degraded|rei_progress|rei_eta|unreplicated_bytes)$)/;
-
-/** The findings of the report have no codes. */
-const FAILED_START = /^the script start_(prim|both) failed /;
 
 const BY_NAME = new Intl.Collator('en', { numeric: true });
 
@@ -96,7 +93,10 @@ export function moduleView(
 }
 
 export function failedStarts(module: string, { matters }: Status): Status['matters'] {
-  return matters.filter((each) => each.module === module && FAILED_START.test(each.what));
+  return matters.filter(
+    (each) =>
+      each.module === module && each.code === 'START_SCRIPT_FAILED' && each.level !== 'well',
+  );
 }
 
 function nodeView(module: string, node: string, status: Status, live: LiveState): NodeView {

@@ -5,6 +5,8 @@ import { Remedies } from '../actions/Remedies';
 import { api, result } from '../api/client';
 import type { Schema } from '../api/types';
 import { useLiveQuery } from '../live/hooks';
+import { languageQuery } from '../locales/query';
+import { ProblemCode } from '../ui/ProblemCode';
 import { sentence } from '../ui/text';
 import { Time } from '../ui/Time';
 import { FromNode } from './FromNode';
@@ -19,7 +21,10 @@ export function HealthTab() {
   const query = useLiveQuery(
     {
       queryKey: ['health check', module, via.name],
-      queryFn: () => result(api(via.name).GET('/healthcheck', { params: { query: { module } } })),
+      queryFn: () =>
+        result(
+          api(via.name).GET('/healthcheck', { params: { query: { module, ...languageQuery() } } }),
+        ),
       enabled: !via.isDown,
       gcTime: 0,
     },
@@ -66,7 +71,7 @@ function Findings({ results, time }: { results: Finding[]; time: number }) {
           {t('health.checked')} <Time at={time} />
         </p>
       </div>
-      {[...errors, ...warnings].map(({ level, check, node, what, remedy, steps }) => (
+      {[...errors, ...warnings].map(({ level, check, node, what, remedy, steps, code, manual }) => (
         <Alert
           key={`${check} ${node} ${what}`}
           variant={level === 'error' ? 'danger' : 'warning'}
@@ -77,6 +82,11 @@ function Findings({ results, time }: { results: Finding[]; time: number }) {
         >
           {remedy && <p>{sentence(remedy)}</p>}
           {steps.length > 0 && <Remedies steps={steps} />}
+          {code && manual && (
+            <p>
+              <ProblemCode code={code} manual={manual} />
+            </p>
+          )}
         </Alert>
       ))}
       {passed.length > 0 && (

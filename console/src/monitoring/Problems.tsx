@@ -4,8 +4,11 @@ import { memo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Remedies } from '../actions/Remedies';
 import type { Schema } from '../api/types';
+import { ProblemCode } from '../ui/ProblemCode';
+import { sentence } from '../ui/text';
+import { Time } from '../ui/Time';
 import { ToneIcon } from './ToneIcon';
-import { headingOf, problemsOf } from './verdict';
+import { type Group, groupsOf } from './verdict';
 
 type Matter = Schema<'ClusterStatusFinding'>;
 
@@ -15,13 +18,13 @@ const SHOWN = 4;
 export const Problems = memo(function Problems(props: { matters: Matter[]; isStale: boolean }) {
   const { t } = useTranslation('monitoring');
   const [showsAll, setShowsAll] = useState(false);
-  const problems = problemsOf(props.matters);
+  const problems = groupsOf(props.matters);
   if (problems.length === 0) return null;
   return (
     <section className="sk-panel sk-problems" aria-label={t('problems.region')}>
       <ul>
-        {(showsAll ? problems : problems.slice(0, SHOWN)).map((matter, index) => (
-          <Problem key={index} matter={matter} isStale={props.isStale} />
+        {(showsAll ? problems : problems.slice(0, SHOWN)).map((group, index) => (
+          <Problem key={index} group={group} isStale={props.isStale} />
         ))}
       </ul>
       {problems.length > SHOWN && (
@@ -33,14 +36,15 @@ export const Problems = memo(function Problems(props: { matters: Matter[]; isSta
   );
 });
 
-function Problem({ matter, isStale }: { matter: Matter; isStale: boolean }) {
+function Problem({ group, isStale }: { group: Group; isStale: boolean }) {
   const { t } = useTranslation('monitoring');
-  const { cause, steps } = matter;
-  const level = matter.level === 'down' || matter.level === 'well' ? matter.level : 'attention';
+  const { cause, effects, worst } = group;
+  const severity = worst.level === 'down' || worst.level === 'well' ? worst.level : 'attention';
+  const level = worst.expected ? 'expected' : severity;
   const tone = isStale ? 'unknown' : level === 'down' ? 'danger' : 'warning';
   return (
     <li className="sk-problem">
-      {level === 'well' ? (
+      {level === 'well' || level === 'expected' ? (
         <span className="sk-tone-icon" data-tone={isStale ? 'unknown' : 'info'}>
           <InfoIcon />
         </span>
@@ -49,12 +53,31 @@ function Problem({ matter, isStale }: { matter: Matter; isStale: boolean }) {
       )}
       <div className="sk-problem__text">
         <h3>
-          <span lang="en">{headingOf(matter)}</span>{' '}
+          <span>{sentence(cause.title)}</span>{' '}
           <span className="sk-problem__level">{t(`problems.${isStale ? 'stale' : level}`)}</span>
         </h3>
-        {cause && <p lang="en">{cause}</p>}
+        <Details matter={cause} isStale={isStale} />
+        {effects.map((effect) => (
+          <div key={effect.id} className="sk-problem__effect">
+            <h4>{t('problems.effect', { title: sentence(effect.title) })}</h4>
+            <Details matter={effect} isStale={isStale} />
+          </div>
+        ))}
       </div>
-      {steps.length > 0 && !isStale && <Remedies steps={steps} />}
     </li>
+  );
+}
+
+function Details({ matter, isStale }: { matter: Matter; isStale: boolean }) {
+  const { t } = useTranslation('monitoring');
+  return (
+    <>
+      {matter.cause && <p>{matter.cause}</p>}
+      <p className="sk-subtle">
+        <ProblemCode code={matter.code} manual={matter.manual} /> {t('problems.since')}{' '}
+        <Time at={matter.since} />
+      </p>
+      {matter.steps.length > 0 && !isStale && <Remedies steps={matter.steps} />}
+    </>
   );
 }

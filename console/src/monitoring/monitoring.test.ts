@@ -1,10 +1,25 @@
+import type { Schema } from '../api/types';
 import { expect, test } from 'vitest';
 import { example } from '../live/moduleView.fixture';
 import { hasDiverged, heartbeatOf, replicationOf } from './links';
 import { summaryOf } from './summary';
-import { disagreementsOf, headingOf, verdictOf } from './verdict';
+import { disagreementsOf, groupsOf, verdictOf } from './verdict';
 
 const mirror = (...sides: Parameters<typeof example>[1][]) => example('mirror', ...sides);
+
+function matter(code: string, others: Partial<Schema<'ClusterStatusFinding'>> = {}) {
+  const texts = { what: '', cause: '', title: code, manual: '', since: '', severity: '' };
+  const subject = { id: code, code, module: '', node: '', item: '' };
+  return {
+    ...texts,
+    ...subject,
+    level: 'attention',
+    steps: [],
+    parameters: {},
+    expected: false,
+    ...others,
+  };
+}
 
 function verdict({ status, view }: ReturnType<typeof example>, isStale = false) {
   return verdictOf({ status, modules: [view], disagreements: disagreementsOf(view), isStale }).key;
@@ -21,17 +36,17 @@ test('all is well only while the report is current', () => {
 test('a module is not down if the events already show its new primary', () => {
   const between = (state: string) => {
     const facts = mirror('SECOND Ready', { state, reported: 'SECOND Ready' });
-    const matters = [{ level: 'down', module: 'db', what: '', cause: '', steps: [] }];
+    const matters = [matter('TAKING_OVER', { level: 'down', module: 'db' })];
     return verdict({ ...facts, status: { ...facts.status, level: 'down', matters } });
   };
   expect(between('SECOND Ready')).toBe('down');
   expect(between('PRIM Ready')).toBe('checking');
 });
 
-test('a failed start script is the headline, although the report is well', () => {
+test('a failed start script shows on the card', () => {
   for (const facts of [mirror('PRIM Ready', 'SECOND Ready'), example('light', 'UP Ready')]) {
     const view = { ...facts.view, hasFailedStart: true };
-    expect(verdict({ ...facts, view })).toBe('failedStart');
+
     expect(summaryOf(view)).toMatchObject({ key: 'failedStart', tone: 'warning' });
   }
 });
@@ -93,9 +108,8 @@ test('a heartbeat is judged by both nodes, unless one is stopped', () => {
 
 test('a missing module is a step of the setup, unless there is a real problem too', () => {
   const { status } = mirror('STOP NotReady', 'STOP NotReady');
-  const problem = { level: 'attention', module: '', what: '', cause: '', steps: [] };
-  const action = { operation: 'init', module: '', arguments: {} };
-  const setup = { ...problem, steps: [{ when: '', node: '', command: 'safekit init', action }] };
+  const problem = matter('NODE_UNREACHABLE');
+  const setup = matter('NO_MODULE');
   const verdictWith = (...matters: typeof status.matters) =>
     verdictOf({
       status: { ...status, level: 'attention', modules: [], matters },
@@ -105,10 +119,11 @@ test('a missing module is a step of the setup, unless there is a real problem to
     });
   expect(verdictWith(setup).key).toBe('setup');
   expect(verdictWith(setup, problem)).toMatchObject({ key: 'attention', count: 1 });
+  expect(verdictWith(matter('RESYNCING', { expected: true })).key).toBe('planned');
 });
 
-test('the heading of a problem names its module', () => {
-  expect(headingOf({ module: 'db', what: 'it is stopped on a' })).toBe('db is stopped on a.');
-  expect(headingOf({ module: 'db', what: 'its disk is full' })).toBe('db: its disk is full.');
-  expect(headingOf({ module: '', what: 'a is unreachable' })).toBe('a is unreachable.');
+test('a consequence is listed under its cause, and gives the group its level', () => {
+  const cause = matter('CHECKER_DOWN');
+  const effect = matter('MIRROR_STOPPED', { level: 'down', causedBy: cause.id });
+  expect(groupsOf([effect, cause])).toEqual([{ cause, effects: [effect], worst: effect }]);
 });

@@ -7,8 +7,8 @@ import {
   type ModuleView,
   nodeNames,
 } from '../live/moduleView';
-import { sentence } from '../ui/text';
-import { summaryOf, type Tone } from './summary';
+
+import type { Tone } from './summary';
 
 type Matter = Schema<'ClusterStatusFinding'>;
 
@@ -50,21 +50,34 @@ function wasLostWhileRunning({ nodes }: ModuleView): boolean {
 }
 
 /** That there is no cluster or no module yet. The page explains this in its own words. */
-export function isAboutSetup({ module, steps }: Matter): boolean {
-  return !module && steps.some(({ action }) => action?.operation === 'init');
+export function isAboutSetup({ code }: Matter): boolean {
+  return code === 'NO_CLUSTER' || code === 'NO_MODULE';
 }
 
 /** What has a banner is listed again only if there is more to do than to end it. */
-export function problemsOf(matters: Matter[]): Matter[] {
+function problemsOf(matters: Matter[]): Matter[] {
   return matters.filter(
     (each) => !isAboutSetup(each) && (!each.suspension || each.steps.length > 1),
   );
 }
 
-/** Names the module: "it is stopped on node1" becomes "db is stopped on node1." */
-export function headingOf({ module, what }: Pick<Matter, 'module' | 'what'>): string {
-  if (!module) return sentence(what);
-  return sentence(what.startsWith('it ') ? module + what.slice(2) : `${module}: ${what}`);
+/** A root cause with its consequences. */
+export interface Group {
+  cause: Matter;
+  effects: Matter[];
+  worst: Matter;
+}
+
+/** The groups in the order of the report, which begins with the worst problem. */
+export function groupsOf(matters: Matter[]): Group[] {
+  const groups = new Map<Matter, Group>();
+  for (const each of problemsOf(matters)) {
+    const cause = matters.find(({ id }) => id === each.causedBy) ?? each;
+    const group = groups.get(cause) ?? { cause, effects: [], worst: each };
+    if (each !== cause) group.effects.push(each);
+    groups.set(cause, group);
+  }
+  return [...groups.values()];
 }
 
 export interface Verdict {
@@ -79,8 +92,6 @@ export interface Verdict {
     | 'planned'
     | 'setup'
     | 'silent'
-    | 'failedStart'
-    | 'heartbeatDown'
     | 'checking'
     | 'well';
   tone: Tone;
@@ -107,14 +118,20 @@ export function verdictOf({ status, modules, disagreements, isStale }: Facts): V
   const split = modules.filter(hasSplitBrain);
   if (split.length > 0) return about('splitBrain', names(split));
   if (disagreements.length > 0) return about('disagreement', names(disagreements));
-  const count = problemsOf(status.matters).filter((each) => each.level !== 'well').length;
-  if (status.level === 'down') {
+  const open = groupsOf(status.matters)
+    .map(({ worst }) => worst)
+    .filter((each) => each.level !== 'well' && !each.expected);
+  const count = open.length;
+  const critical = open.find((each) => each.level === 'down');
+  if (critical) {
     const idle = status.modules.filter(
       ({ module, serving }) =>
         serving.length === 0 &&
-        status.matters.some((each) => each.module === module && each.level === 'down'),
+        status.matters.some(
+          (each) => each.module === module && each.level === 'down' && !each.expected,
+        ),
     );
-    if (idle.length === 0) return { key: 'critical', tone: 'danger' };
+    if (idle.length === 0) return about('critical', [critical.title]);
     // After a switchover, the events show the new primary before the report does.
     const isBack = (name: string) =>
       modules.some(
@@ -125,8 +142,7 @@ export function verdictOf({ status, modules, disagreements, isStale }: Facts): V
   }
   const lost = modules.filter(wasLostWhileRunning);
   if (lost.length > 0) return about('maybeDown', names(lost));
-  const doubtful = modules.filter((each) => each.hasFailedStart);
-  if (doubtful.length > 0) return { ...about('failedStart', names(doubtful)), tone: 'warning' };
+  if (count === 0 && status.level === 'down') return { key: 'checking', tone: 'info' };
   if (count === 0 && status.matters.some(isAboutSetup)) return { key: 'setup', tone: 'neutral' };
   if (status.level !== 'well') {
     return { key: count > 0 ? 'attention' : 'planned', tone: 'warning', count };
@@ -134,9 +150,7 @@ export function verdictOf({ status, modules, disagreements, isStale }: Facts): V
   // The next report can take seconds, and the events are already ahead of this one.
   const silent = modules.flatMap(({ nodes }) => nodes.filter((each) => !each.isReachable));
   if (silent.length > 0) return { ...about('silent', nodeNames(silent)), tone: 'warning' };
-  // The report accepts this, because the remaining network is enough for a failover.
-  const weakened = modules.filter((each) => summaryOf(each).key === 'heartbeatDown');
-  if (weakened.length > 0) return { ...about('heartbeatDown', names(weakened)), tone: 'warning' };
+
   const isCurrent = modules.every((each) => each.report);
   return isCurrent ? { key: 'well', tone: 'success' } : { key: 'checking', tone: 'info' };
 }
