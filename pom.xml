@@ -41,8 +41,8 @@
     <part.output>target</part.output>
     <!-- Words given to the test JVM, so that a test part can add its own. -->
     <test.jvm.arguments/>
-    <!-- Test helpers that several parts share. Each part compiles them with its own tests. -->
-    <test.fixtures>${project.basedir}/src/fixtures/java</test.fixtures>
+    <!-- Test helpers that several parts share. A part that sets this compiles them with its tests. -->
+    <test.fixtures>${project.basedir}/src/test/java</test.fixtures>
     <!-- Most tests end before Java's slower second compiler has paid off. Parts that compute say 4. -->
     <test.compiler.level>1</test.compiler.level>
     <!-- So many test classes of a part run side by side, each in a JVM of its own. With more than one
