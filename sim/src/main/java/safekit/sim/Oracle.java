@@ -197,7 +197,13 @@ final class Oracle {
         } else if (!host.disk.tuple.consistent() && world.replicated) {
             broken("D4 node " + host.index + " serves inconsistent data");
         } else if (isUnawareOfRevert(host)) {
-            // What it lacks is not forgiven: the peer must still have that when they meet.
+            if (start == Start.LOCKED) {
+                // A power loss costs the same unsynced writes with and without the revert.
+                writes.stream()
+                        .filter(write -> lacks(host, write) && lostWithPower(host, write) != null)
+                        .forEach(write -> forgive(write, Excuse.POWER_LOSS_DISCARDS));
+            }
+            // Nothing else is forgiven: the peer must still have that when they meet.
             excuses.branches(host, Excuse.REVERT_DIVERGES);
             if (writes.stream().anyMatch(write -> lacks(host, write) && !write.forgiven)) {
                 excuses.use(Excuse.REVERT_DIVERGES);

@@ -32,6 +32,13 @@ class ProtectionTest {
         }
     }
 
+    @Test
+    void a_snapshot_taken_after_a_power_loss_lacks_only_the_unsynced_writes() {
+        var result = Simulation.run(86_649, SimulationOptions.PRODUCT.with(Kind.ARBITER));
+        assertThat(result.violation()).isEmpty();
+        assertThat(result.excuses()).contains(Excuse.POWER_LOSS_DISCARDS);
+    }
+
     /** Random schedules, not ones written for the purpose, find each of these missing rules. */
     @Tag("slow")
     @ParameterizedTest
