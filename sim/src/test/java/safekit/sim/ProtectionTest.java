@@ -16,6 +16,7 @@ import safekit.core.mirror.Phase;
 import safekit.core.protection.Protection;
 import safekit.core.protection.Protection.Kind;
 import safekit.sim.options.SimulationOptions;
+import safekit.sim.report.Excuse;
 
 /** A pair with an arbiter or fencing never diverges, and each rule of the lock is needed for it. */
 class ProtectionTest {

@@ -47,11 +47,11 @@ public record CheckResult(Level level, Check check, Text passed, @Nullable Probl
         }
 
         CheckResult warn(Problem problem) {
-            return new CheckResult(Level.WARN, this, Text.EMPTY, problem);
+            return new CheckResult(Level.WARN, this, Text.empty(), problem);
         }
 
         CheckResult error(Problem problem) {
-            return new CheckResult(Level.ERROR, this, Text.EMPTY, problem);
+            return new CheckResult(Level.ERROR, this, Text.empty(), problem);
         }
     }
 

@@ -121,7 +121,7 @@ public final class HealthWatch {
         } else if (inService && !verified && !directories.isEmpty() && errors.isEmpty()) {
             Text detail =
                     failedRequest.isEmpty()
-                            ? Text.EMPTY
+                            ? Text.empty()
                             : phrase("health.requestFailed", failedRequest);
             problems.add(
                     incomplete(ProblemCode.HEALTH_CHECK_PENDING.problem().with("detail", detail)));

@@ -86,7 +86,7 @@ public record Reports(LongFunction<String> dates) {
     public Problem switchedOff(String module, String name, String author, long since) {
         return suspended(
                         ProblemCode.SWITCHED_OFF.here().in(module).about(name), name, author, since)
-                .with("author", author.isEmpty() ? Text.EMPTY : phrase("by", author))
+                .with("author", author.isEmpty() ? Text.empty() : phrase("by", author))
                 .fixedBy(
                         Fix.run("safekit %s on -m %s".formatted(name, module))
                                 .when("when.switchOn"));

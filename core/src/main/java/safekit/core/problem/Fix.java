@@ -12,7 +12,7 @@ public record Fix(Text when, String node, String command) {
     }
 
     public static Fix on(String node, String command) {
-        return new Fix(Text.EMPTY, node, command);
+        return new Fix(Text.empty(), node, command);
     }
 
     /** This step with a phrase of the catalog as its condition. */

@@ -5,7 +5,6 @@ import java.util.List;
 
 /** A parameter of a problem, or a part of its wording, before it is put into a language. */
 public sealed interface Text {
-    Text EMPTY = new Literal("");
 
     /** A name, a path, or quoted output. It is never translated. */
     record Literal(String value) implements Text {
@@ -21,6 +20,10 @@ public sealed interface Text {
     record Phrase(String key, List<Text> arguments) implements Text {}
 
     record Joined(Text separator, List<Text> items) implements Text {}
+
+    static Text empty() {
+        return new Literal("");
+    }
 
     /** Takes a text, a whole number, or anything else as a literal. */
     static Text of(Object value) {

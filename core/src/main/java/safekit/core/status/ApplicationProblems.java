@@ -34,7 +34,7 @@ public final class ApplicationProblems {
                 .about(script)
                 .with(
                         "output",
-                        quoted.isEmpty() ? Text.EMPTY : phrase("application.output", quoted))
+                        quoted.isEmpty() ? Text.empty() : phrase("application.output", quoted))
                 .fixedBy(
                         showLog(module),
                         Fix.run("safekit restart -m " + module).when("when.fixed"));
@@ -48,7 +48,7 @@ public final class ApplicationProblems {
                 .here()
                 .in(module)
                 .about(resource)
-                .with("detail", error.isEmpty() ? Text.EMPTY : phrase("detail", error))
+                .with("detail", error.isEmpty() ? Text.empty() : phrase("detail", error))
                 .fixedBy(showLog(module));
     }
 

@@ -139,7 +139,9 @@ public final class Judgement {
             if (member.isSilent()) {
                 String reason = member.silence();
                 Text detail =
-                        reason.equals(Member.NO_HEARTBEAT) ? Text.EMPTY : phrase("detail", reason);
+                        reason.equals(Member.NO_HEARTBEAT)
+                                ? Text.empty()
+                                : phrase("detail", reason);
                 problems.add(
                         ProblemCode.NODE_UNREACHABLE
                                 .on(member.node())

@@ -134,7 +134,7 @@ final class MirrorJudge {
                 .with(
                         "progress",
                         condition.percent() < 0
-                                ? Text.EMPTY
+                                ? Text.empty()
                                 : phrase("percent", condition.percent()))
                 .fixedBy(seen.fix(node, "waitstate SECOND"));
     }

@@ -60,7 +60,7 @@ public final class QuarantineProblems {
                                 "others",
                                 ids.size() > 1
                                         ? phrase("quarantine.count", ids.size())
-                                        : Text.EMPTY)
+                                        : Text.empty())
                         .fixedBy(
                                 Fix.run("safekit quarantine show " + arguments),
                                 Fix.run("safekit quarantine acknowledge " + arguments)

@@ -129,7 +129,7 @@ public record WrongVolume(String directory, Mark mark, List<String> toMount) {
                 .about(directory)
                 .with("question", phrase("volume.question", directory))
                 .with("advice", cause())
-                .with("outlook", startPending ? phrase("volume.starts") : Text.EMPTY)
+                .with("outlook", startPending ? phrase("volume.starts") : Text.empty())
                 .with(Impact.DATA_MISSING)
                 .fixedBy(steps);
     }

@@ -54,16 +54,7 @@ class ProblemCausesTest extends OnTwoNodes {
                                         .asString()
                                         .matches(
                                                 ".*no node is primary.*, because the checker tcp.typo fails.*"));
-        receivers
-                .mails()
-                .forEach(
-                        m ->
-                                System.out.println(
-                                        "MAIL "
-                                                + m.get("subject").asString()
-                                                + "\n"
-                                                + m.get("text").asString()));
-        System.out.println("MAIL status\n" + node2.safekit("status").out());
+
         assertThat(receivers.mails())
                 .noneMatch(mail -> mail.get("text").asString().contains("Resolved"));
         node1.safekit("notification", "disable").orThrow();

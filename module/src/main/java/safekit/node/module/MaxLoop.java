@@ -62,7 +62,7 @@ final class MaxLoop {
     /** A sentence about the automatic restarts so far; empty if there was none. */
     Text restarts() {
         return counter.count() == 0
-                ? Text.EMPTY
+                ? Text.empty()
                 : phrase(
                         "application.restarts",
                         Math.min(counter.count(), limit.maxloop()),

@@ -36,7 +36,7 @@ public final class FailoverFigures {
     /** Whether the former primary was lost, rather than stopped. */
     private boolean peerLost;
 
-    private Text reason = Text.EMPTY;
+    private Text reason = Text.empty();
 
     /** The notice of the last failover, while this node stays primary. */
     private @Nullable Problem done;

@@ -120,7 +120,7 @@ class ResultFormsTest {
                         new CheckResult(
                                 CheckResult.Level.ERROR,
                                 CheckResult.Check.OWNERS,
-                                Text.EMPTY,
+                                Text.empty(),
                                 ProblemCodec.uncoded("a\tb differs", "Change it.")
                                         .on("node2")
                                         .fixedBy(step)));
