@@ -3,6 +3,8 @@ import org.jspecify.annotations.NullMarked;
 /** The daemon safeadmin, which runs once on each node. */
 @NullMarked
 module safekit.node.admin {
+    // Only for the tests, which run HTTP servers.
+    requires static jdk.httpserver;
     requires java.net.http;
     requires bcrypt;
     requires com.nimbusds.jose.jwt;
