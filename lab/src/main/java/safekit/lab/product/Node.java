@@ -131,7 +131,12 @@ public final class Node {
         nodes.forEach(Node::launchDaemon);
         for (Node node : nodes) {
             String condition = "safeadmin of " + node.name() + " answers";
-            node.awaitThat(condition, TRANSITION, node::daemonAnswers);
+            try {
+ node.awaitThat(condition, TRANSITION, node::daemonAnswers);
+} catch (AssertionError timeout) {
+ String output = node.sh("tail -n 30 safeadmin.out").out();
+ throw new AssertionError(timeout.getMessage() + "\n" + output, timeout);
+}
         }
     }
 
