@@ -111,6 +111,7 @@ final class Daemon implements AutoCloseable {
     private final EventParts events;
     private final WebParts web;
     private final SnmpExport snmp;
+private final HandlerParts shared;
     private final Notifications notifications;
     private final BootMark bootMark;
     private final BootStarts bootStarts;
@@ -223,10 +224,10 @@ final class Daemon implements AutoCloseable {
         this.snmp = new SnmpExport(home, events.bus(), supervisor.settings().sight(), dispatcher);
         this.notifications = new Notifications(home, cluster, web.entries());
         this.watchdogs = new Watchdogs(home, modules, supervisor::wanted, problems);
-        register(services, parts.records());
+        this.shared = register(services, parts.records());
     }
 
-    private void register(Services services, Records records) {
+    private HandlerParts register(Services services, Records records) {
         var query = new NodeQuery(home, cluster, here);
         var local = new LocalModules(modules, conditions, supervisor.questions());
         var shared =
@@ -253,6 +254,7 @@ final class Daemon implements AutoCloseable {
         new LockStore(home.arbiter()).register(handlers, problems);
         new JobHandlers(jobs).register(handlers);
         handlers.requireComplete();
+return shared;
     }
 
     /**
@@ -280,7 +282,7 @@ final class Daemon implements AutoCloseable {
                 "the host names", () -> ClusterChecks.unresolvedNames(cluster.current()));
         topology.recover();
         health.start(problems);
-        snmp.start();
+        snmp.start(shared::lastKnownStatus);
         web.start(problems);
         notifications.start(problems);
         return LocalServer.open(home.controlSocket(), dispatcher.entry(Caller.Origin.LOCAL));

@@ -116,7 +116,7 @@ record HandlerParts(
     /**
      * The status from what safeadmin has already received, so that nothing that hangs delays it.
      */
-    private Verdict lastKnownStatus() throws IOException, CommandFailed {
+    Verdict lastKnownStatus() throws IOException, CommandFailed {
         ClusterSight processes = services.supervisor().settings().sight();
         return status().lastKnown(local.asMember("", processes.conditions()));
     }

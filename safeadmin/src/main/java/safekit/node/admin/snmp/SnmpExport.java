@@ -1,5 +1,10 @@
 package safekit.node.admin.snmp;
 
+import safekit.api.CommandFailed;
+import safekit.core.status.Verdict;
+import java.util.List;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,16 +71,17 @@ public final class SnmpExport implements AutoCloseable {
         this.table = directory.resolve("table");
     }
 
-    public void start() {
-        Thread.ofPlatform().name("snmp").daemon().start(this::run);
-    }
+    /** Gives the verdict from the nodes' last reports, without waiting for any node. */
+public interface VerdictSource { Verdict current() throws IOException, CommandFailed; }
 
-    private void run() {
+public void start(VerdictSource verdicts) { Thread.ofPlatform().name("snmp").daemon().start(() -> run(verdicts)); }
+
+    private void run(VerdictSource verdicts) {
         try {
             long seconds = 0;
             int pause;
             do {
-                update(seconds % REFRESH_SECONDS == 0);
+                update(verdicts, seconds % REFRESH_SECONDS == 0);
                 pause = access == SnmpAccess.NONE ? REFRESH_SECONDS : 1;
                 seconds += pause;
             } while (!closed.await(pause, TimeUnit.SECONDS));
@@ -84,13 +90,13 @@ public final class SnmpExport implements AutoCloseable {
         }
     }
 
-    private void update(boolean refresh) {
+    private void update(VerdictSource verdicts, boolean refresh) {
         try {
             if (refresh) {
                 configure(SnmpdConfig.read(SnmpdConfig.DIRECTORY));
             }
             if (access != SnmpAccess.NONE) {
-                String objects = objects();
+                String objects = objects(verdicts);
                 if (refresh || !objects.equals(written)) {
                     write(objects);
                 }
@@ -141,7 +147,7 @@ public final class SnmpExport implements AutoCloseable {
         }
     }
 
-    private String objects() throws IOException {
+    private String objects(VerdictSource verdicts) throws IOException {
         var objects = new SnmpTable();
         for (Map.Entry<String, Integer> module : modules.installed().entrySet()) {
             String name = module.getKey();
@@ -157,7 +163,12 @@ public final class SnmpExport implements AutoCloseable {
             }
             objects.add(module.getValue(), name, state, resources);
         }
-        return objects.print();
+        try { objects.add(verdicts.current()); } catch (CommandFailed e) {
+ // The modules' states are still worth showing.
+ Problem failure = ProblemCode.CHECK_FAILED.problem().about("status").with("error", e.sentence());
+ objects.add(new Verdict("", List.of(), List.of(), List.of(failure)));
+}
+return objects.print();
     }
 
     private static DisplayState parse(String state) {

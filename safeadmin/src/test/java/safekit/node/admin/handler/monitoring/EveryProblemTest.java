@@ -1,5 +1,6 @@
 package safekit.node.admin.handler.monitoring;
 
+import safekit.core.snmp.SnmpTable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -102,7 +103,17 @@ class EveryProblemTest {
                 .toList();
     }
 
-    /** Gives each parameter of the code's texts a value. */
+    @ParameterizedTest
+@EnumSource(ProblemCode.class)
+void snmp_shows_them_too(ProblemCode code) throws IOException {
+ Problem problem = example(code).reportedBy("node2");
+ var table = new SnmpTable();
+ table.add(new Verdict("node1", List.of(), List.of(), List.of(problem)));
+ String severity = Integer.toString(problem.severity().exitCode());
+ assertThat(table.print().lines().map(line -> line.split("\t", 3)[2])).startsWith(severity, code.name(), severity, "node2", "db", "thing");
+}
+
+/** Gives each parameter of the code's texts a value. */
     private static Problem example(ProblemCode code) throws IOException {
         Path catalog =
                 Path.of(
