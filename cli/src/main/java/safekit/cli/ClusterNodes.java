@@ -1,5 +1,6 @@
 package safekit.cli;
 
+import safekit.core.local.Refusal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,6 @@ final class ClusterNodes implements UpgradeRun.Nodes {
     private static final String NODE = "---------------- Server=";
 
     private static final String ERROR = "Error: ";
-    private static final String UNKNOWN = "is not available in this version";
 
     private final Supplier<Client> clients;
 
@@ -109,7 +109,7 @@ final class ClusterNodes implements UpgradeRun.Nodes {
                             ? NodeReport.parse(node, lines)
                             : NodeReport.silent(
                                     node,
-                                    why.endsWith(UNKNOWN)
+                                    Refusal.UNKNOWN_OPERATION.isIn(why)
                                             ? "its SafeKit is too old for this command: restart safeadmin there by hand, the secondary first"
                                             : why));
         }

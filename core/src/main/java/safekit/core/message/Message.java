@@ -1,5 +1,11 @@
 package safekit.core.message;
 
+import java.util.stream.IntStream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.Arrays;
+import java.util.stream.Collectors;
+import java.util.List;
 import static safekit.core.message.Level.C;
 import static safekit.core.message.Level.D;
 import static safekit.core.message.Level.E;
@@ -322,7 +328,9 @@ public enum Message {
             "reintegre",
             "The first resync would replace the files of this node, and they cannot be saved in the"
                     + " quarantine: <reason>. Nothing was changed. Move the files away, or give them"
-                    + " up with: safekit second discard -m <module>");
+                    + " up with: safekit second discard -m <module>"),
+START_REFUSED(994, E, "heart", "<command> refused: <why>"),
+NO_PRIMARY_TO_JOIN(995, E, "heart", "second refused: the peer is <state>");
 
     private final int key;
     private final Level level;
@@ -363,7 +371,18 @@ public enum Message {
         return new LogLine(level, origin, key, fill(values));
     }
 
-    private String fill(Object... values) {
+    /** The values in the places of a logged line; empty if the line is another message. */
+public List<String> valuesIn(LogLine line) {
+ if (line.key() != key) { return List.of(); }
+ String places = Arrays.stream(pattern.split("<[^>]*>", -1)).map(Pattern::quote).collect(Collectors.joining("(.+?)"));
+ Matcher match = Pattern.compile(places, Pattern.DOTALL).matcher(line.text());
+ return match.matches() ? IntStream.rangeClosed(1, match.groupCount()).mapToObj(match::group).toList() : List.of();
+}
+
+/** The first of {@link #valuesIn}, or an empty text. */
+public String firstValueIn(LogLine line) { return valuesIn(line).stream().findFirst().orElse("").strip(); }
+
+private String fill(Object... values) {
         var text = new StringBuilder();
         var used = 0;
         var from = 0;

@@ -173,7 +173,7 @@ final class StartRules {
         }
         switch (s.order.command()) {
             case prim, primforce -> primInSilence(move);
-            case second -> refuseSecond(move, "the peer is silent");
+            case second -> refuseSecond(move, Message.NO_PRIMARY_TO_JOIN.line("silent"));
             default -> {
                 boolean mustKnow = s.settings.replicated() || ProtectionRules.apply(s);
                 if (mustKnow ? knows(s) : NoDataRules.mayStepUp(s)) {
@@ -223,7 +223,7 @@ final class StartRules {
         MirrorState s = move.s;
         switch (s.order.command()) {
             case prim -> refusePrim(move, s.refusedWhy);
-            case second -> refuseSecond(move, s.refusedWhy);
+            case second -> refuseSecond(move, Message.START_REFUSED.line("second", s.refusedWhy));
             default -> {
                 if (!s.blocked) {
                     s.blocked = true;
@@ -262,7 +262,7 @@ final class StartRules {
         } else if (answer.serving()) {
             meetServing(move, answer, meeting);
         } else if (s.order.command() == Command.second) {
-            refuseSecond(move, "the peer is not primary");
+            refuseSecond(move, Message.NO_PRIMARY_TO_JOIN.line("not primary"));
         } else {
             meetWaiting(move, answer, meeting);
         }
@@ -549,7 +549,7 @@ final class StartRules {
 
     static void refusePrim(Move move, String why) {
         move.because("prim refused: " + why);
-        move.log(Message.PRINT_EVENT.line("prim refused: " + why).from("heart"));
+        move.log(Message.START_REFUSED.line("prim", why));
         move.log(Message.PRIM_ABORTED.line());
         LeaveRules.close(move, new MirrorState.Ending(Action.stop, false, false));
     }
@@ -562,9 +562,7 @@ final class StartRules {
         LeaveRules.close(move, new MirrorState.Ending(Action.stop, false, false));
     }
 
-    private static void refuseSecond(Move move, String why) {
-        move.because("second refused: " + why);
-        move.log(Message.PRINT_EVENT.line("second refused: " + why).from("heart"));
+    private static void refuseSecond(Move move, LogLine refusal) {move.because(refusal.text()); move.log(refusal);
         LeaveRules.close(move, new MirrorState.Ending(Action.stop, false, false));
     }
 }

@@ -46,7 +46,7 @@ public record LogPosition(long id, long micros, String state, int trigger, boole
                     new LogPosition(read.id(), read.micros(), state, triggerAfter(key), peerLost),
                     List.of(logged(read, "")));
         }
-        String next = read.line().text().replaceFirst("^Local state ", "").strip();
+        String next = Message.LOCAL_STATE.firstValueIn(read.line());
         var events = new ArrayList<>(List.of(logged(read, next)));
         boolean alarm = next.equals(ALONE) && trigger != 0;
         if (alarm) {

@@ -44,12 +44,9 @@ public record Ending(boolean ordered, boolean shutdown, String reason) {
         boolean ordered = false;
         boolean shutdown = false;
         for (LogLine line : chain) {
-            ordered |=
-                    line.key() == Message.ACTION_CALLED.key()
-                            && line.text().matches("Action (stop|forcestop|shutdown) (?s:.*)");
-            shutdown |=
-                    line.key() == Message.ACTION_CALLED.key()
-                            && line.text().startsWith("Action shutdown ");
+            String action = Message.ACTION_CALLED.firstValueIn(line).split(" ", 2)[0];
+ordered |= Set.of("stop", "forcestop", "shutdown").contains(action);
+shutdown |= action.equals("shutdown");
             boolean tells = line.level() == Level.E || line.level() == Level.C;
             if (tells && SCRIPTS.contains(line.key())) {
                 script = script.isEmpty() ? line.text() : script;

@@ -71,10 +71,10 @@ final class Sentences {
                                     each -> each.getKey().key(),
                                     each -> new Form(places(each.getKey()), each.getValue())));
 
-    /** How the automaton and the failover rules word their decisions in the log. */
+    /** How the state machine words its decisions in the log. */
     private static final Pattern DECISION = Pattern.compile("[A-Z]+: (.+)");
 
-    private static final Pattern RULE = Pattern.compile("failover rule (\\S+) wants (\\S+): (.+)");
+    
 
     private record Form(Pattern line, String sentence) {}
 
@@ -93,10 +93,7 @@ final class Sentences {
     }
 
     private static String decision(String text) {
-        Matcher rule = RULE.matcher(text);
-        if (rule.matches()) {
-            return ended(rule.replaceFirst("The failover rule $1 asks for $2: $3"));
-        }
+        
         Matcher decision = DECISION.matcher(text);
         if (!decision.matches()) {
             return ended(text);

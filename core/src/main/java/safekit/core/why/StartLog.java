@@ -1,5 +1,6 @@
 package safekit.core.why;
 
+import java.util.stream.Stream;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import safekit.core.message.Level;
@@ -32,7 +33,10 @@ public record StartLog(List<LogLine> lines) {
         return said.isEmpty() ? null : String.join("\n", said);
     }
 
-    /** Whether the module got as far as deciding on its role, whatever came of it. */
+    /** Whether {@code second} was refused because no primary runs. */
+public boolean lacksPrimary() { return lines.stream().anyMatch(line -> line.key() == Message.NO_PRIMARY_TO_JOIN.key()); }
+
+/** Whether the module got as far as deciding on its role, whatever came of it. */
     public boolean hasDecided() {
         return refusal() != null || lines.stream().anyMatch(StartLog::startsApplication);
     }
@@ -44,11 +48,10 @@ public record StartLog(List<LogLine> lines) {
                 || line.key() == Message.EXTERNAL_IMPOSSIBLE.key()
                 || line.key() == Message.HINT_EXTERNAL.key()
                 || line.key() == Message.FIRST_RESYNC_REFUSED.key()
-                || (line.key() == Message.PRINT_EVENT.key()
-                        && line.text().matches("(prim|second) refused: (?s:.*)"));
+                || line.key() == Message.START_REFUSED.key() || line.key() == Message.NO_PRIMARY_TO_JOIN.key();
     }
 
     private static boolean startsApplication(LogLine line) {
-        return line.level() == Level.S && line.text().matches("Script start_(prim|both)( .*)?");
+        return Stream.of(Message.SCRIPT_LOGGED, Message.SCRIPT_NOT_LOGGED).anyMatch(message -> message.firstValueIn(line).matches("start_(prim|both)( .*)?"));
     }
 }

@@ -1,5 +1,6 @@
 package safekit.node.store;
 
+import safekit.core.message.Message;
 import safekit.api.monitoring.LogMessage;
 import safekit.core.message.LogLine;
 
@@ -14,7 +15,7 @@ public record LogEntry(long id, long dateMicros, LogLine line, long cause) {
 
     /** The state that a line {@code Local state PRIM Ready} reports. */
     public String state() {
-        return line.text().replaceFirst("^Local state ", "");
+        return Message.LOCAL_STATE.firstValueIn(line);
     }
 
     /** This entry as operations return it. */

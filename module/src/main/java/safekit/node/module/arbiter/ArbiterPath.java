@@ -1,5 +1,6 @@
 package safekit.node.module.arbiter;
 
+import safekit.core.local.Refusal;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -113,7 +114,7 @@ final class ArbiterPath {
         if (code != 0) {
             String reason = errors.toString().strip().replaceFirst("^Error: ", "");
             throw new IOException(
-                    reason.contains("is not available in this version")
+                    Refusal.UNKNOWN_OPERATION.isIn(reason)
                             ? "its release of SafeKit cannot be an arbiter: upgrade it"
                             : reason);
         }

@@ -124,7 +124,7 @@ public final class Journal {
      * from it.
      */
     public void ruleHolds(String rule, String action, String why) {
-        String text = "failover rule %s wants %s: %s".formatted(rule, action, why);
+        String text = "The failover rule %s asks for %s: %s".formatted(rule, action, why);
         log.write(new LogLine(Level.W, "heart", 0, text), cause);
     }
 

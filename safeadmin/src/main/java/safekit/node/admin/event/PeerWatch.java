@@ -1,5 +1,6 @@
 package safekit.node.admin.event;
 
+import safekit.core.local.Refusal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -143,7 +144,7 @@ final class PeerWatch implements EventReceiver.Sink {
         String reason = "the connection to its safeadmin has ended";
         try (MessageChannel opened = connector.connect(cluster, node)) {
             if (use(opened, cluster) && opened.ask(request(cluster), receiver) != 0) {
-                if (receiver.error().contains("is not available in this version")) {
+                if (Refusal.UNKNOWN_OPERATION.isIn(receiver.error())) {
                     return false;
                 }
                 reason = receiver.error();

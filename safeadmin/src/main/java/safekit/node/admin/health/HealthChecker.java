@@ -1,5 +1,6 @@
 package safekit.node.admin.health;
 
+import safekit.core.local.Refusal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -187,7 +188,7 @@ public final class HealthChecker {
     }
 
     private Fact.Cause cause(String node, CommandFailed failed) {
-        if (failed.sentence().contains("is not available in this version")) {
+        if (Refusal.UNKNOWN_OPERATION.isIn(failed.sentence())) {
             return Fact.Cause.OLD_VERSION;
         }
         Cluster applied = cluster.current();

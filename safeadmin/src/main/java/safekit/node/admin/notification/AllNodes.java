@@ -1,5 +1,6 @@
 package safekit.node.admin.notification;
 
+import safekit.core.local.Refusal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -81,7 +82,7 @@ record AllNodes(ClusterCommands cluster, NodeQuery query, SenderService service)
             String reason = String.valueOf(e.getMessage());
             return failed.apply(
                     node,
-                    reason.contains("is not available in this version")
+                    Refusal.UNKNOWN_OPERATION.isIn(reason)
                             ? "its version of SafeKit has no notifications"
                             : reason);
         }

@@ -1,5 +1,6 @@
 package safekit.node.admin.operation;
 
+import safekit.core.local.Refusal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -113,9 +114,8 @@ public final class Handlers {
         return entry.run(call, items);
     }
 
-    /** Other nodes recognize this text when they ask for something that a version lacks. */
     static CommandFailed unavailable(String name) {
         return new CommandFailed(
-                Problem.Code.UNSUPPORTED, name + " is not available in this version");
+                Problem.Code.UNSUPPORTED, Refusal.UNKNOWN_OPERATION.of(name));
     }
 }

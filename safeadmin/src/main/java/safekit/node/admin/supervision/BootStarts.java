@@ -186,8 +186,7 @@ public final class BootStarts {
             cancel(modules.required(name));
         } catch (IOException | CommandFailed e) {
             String reason =
-                    String.valueOf(e.getMessage())
-                            .replace("the module " + name + " cannot start: ", "");
+                    e instanceof CommandFailed failed && !failed.problem().cause().isEmpty() ? failed.problem().cause() : String.valueOf(e.getMessage());
             supervisor.settings().sight().startRefused(name, reason);
             LOG.log(ERROR, "module {0} does not start yet: {1}", name, e);
             Future<?> _ = later.schedule(() -> start(name), RETRY_SECONDS, TimeUnit.SECONDS);

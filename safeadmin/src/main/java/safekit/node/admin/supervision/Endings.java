@@ -1,5 +1,6 @@
 package safekit.node.admin.supervision;
 
+import safekit.core.base.ModuleState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ public record Endings(Records records) {
                 chain.stream()
                         .filter(line -> line.key() == Message.LOCAL_STATE.key())
                         .reduce((_, later) -> later)
-                        .filter(line -> line.text().contains("STOP"))
+                        .filter(line -> Message.LOCAL_STATE.firstValueIn(line).startsWith(ModuleState.STOP.name()))
                         .isPresent();
         return stopped ? Ending.of(chain) : new Ending(false, false, "");
     }

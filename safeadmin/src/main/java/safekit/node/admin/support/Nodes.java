@@ -1,5 +1,6 @@
 package safekit.node.admin.support;
 
+import safekit.core.local.Refusal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
@@ -40,7 +41,7 @@ record Nodes(Home home, String own, @Nullable Cluster cluster) {
     /** The output of a request. */
     record Reply(int code, ByteArrayOutputStream out, String errors) {
         CommandFailed failure() {
-            if (errors.contains("is not available in this version")) {
+            if (Refusal.UNKNOWN_OPERATION.isIn(errors)) {
                 return new CommandFailed(Code.UNSUPPORTED, "an older version of SafeKit is running")
                         .advise("%s shows how to upgrade it", "safekit upgrade plan");
             }

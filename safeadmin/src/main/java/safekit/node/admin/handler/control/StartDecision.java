@@ -149,7 +149,7 @@ final class StartDecision {
         String why = log.refusal();
         if (why != null) {
             var refusal = new CommandFailed(Problem.Code.CONFLICT, why);
-            throw why.contains("second refused: the peer is")
+            throw log.lacksPrimary()
                     ? withStartOfPeer(refusal, module)
                     : refusal;
         }

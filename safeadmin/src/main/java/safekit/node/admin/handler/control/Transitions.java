@@ -132,7 +132,7 @@ public record Transitions(Supervisor supervisor, Records records, ResyncProgress
                         && entry.dateMicros() >= begunMicros
                         && entry.line().key() == Message.LOCAL_STATE.key()) {
                     lastLogLine = entry.id();
-                    recordState(entry.line().text().replace("Local state ", "").strip(), call);
+                    recordState(Message.LOCAL_STATE.firstValueIn(entry.line()), call);
                 }
             }
         }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import safekit.core.local.Refusal;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Problem;
@@ -142,7 +143,7 @@ public record StateHandlers(
         String resource = call.get(MonitoringOperations.RESOURCE);
         if (supervisor.runs(name)) {
             ModuleReply reply = supervisor.questions().call(name, "get", resource);
-            if (reply.errors().startsWith("Error: no resource ")) {
+            if (Refusal.UNKNOWN_RESOURCE.isIn(reply.errors())) {
                 throw new CommandFailed(Problem.Code.NOT_FOUND, "no resource " + resource);
             }
             return new ResourceValue(

@@ -1,5 +1,6 @@
 package safekit.node.admin.web.account;
 
+import safekit.core.local.Refusal;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +21,6 @@ import safekit.node.local.Reporter;
  */
 final class EntryExchange implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(EntryExchange.class.getName());
-    private static final String OLDER_VERSION = "is not available in this version";
     private static final long MAX_RETRY_SECONDS = 60;
     private static final long CLOSE_TIMEOUT_MILLIS = 3000;
 
@@ -113,7 +113,7 @@ final class EntryExchange implements AutoCloseable {
         failures.forEach(
                 (node, reason) ->
                         reporter.warn(
-                                reason.contains(OLDER_VERSION)
+                                Refusal.UNKNOWN_OPERATION.isIn(reason)
                                         ? "%s runs a version without the web service. It gets the web accounts and settings after its upgrade."
                                                 .formatted(node)
                                         : "%s keeps its former web accounts and settings until it can be reached: %s"
@@ -224,11 +224,11 @@ final class EntryExchange implements AutoCloseable {
             Map<String, String> failures = exchangeWith(due, peers.members());
             failures.forEach(
                     (node, reason) -> {
-                        if (reason.contains(OLDER_VERSION)) {
+                        if (Refusal.UNKNOWN_OPERATION.isIn(reason)) {
                             older.add(node);
                         }
                     });
-            failures.values().removeIf(reason -> reason.contains(OLDER_VERSION));
+            failures.values().removeIf(reason -> Refusal.UNKNOWN_OPERATION.isIn(reason));
             return failures.isEmpty() ? "" : failures.toString();
         } catch (IOException e) {
             return e.toString();

@@ -1,5 +1,6 @@
 package safekit.node.admin.web.gateway;
 
+import safekit.core.local.Refusal;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -74,8 +75,7 @@ record ClientRequests(
         if (operation == null) {
             throw new CommandFailed(
                     Code.UNSUPPORTED,
-                    WebArguments.printable(exchange.operationName())
-                            + " is not available in this version");
+                    Refusal.UNKNOWN_OPERATION.of(WebArguments.printable(exchange.operationName())));
         }
         Arguments<?> arguments = WebArguments.parse(operation, exchange.request().arguments());
         if (isForwarded(arguments)
