@@ -177,14 +177,17 @@ final class Display {
         MirrorState s = move.s;
         Beat peer = s.peer;
         boolean stopped = peer != null && peer.standIn();
-        for (int lan = 0; lan < s.lanShown.size(); lan++) {
+        // An arbiter or fencing gives the peer up long before the heartbeats time out.
+long loss = s.settings.lossNanos();
+boolean lost = s.phase == Phase.ALONE && Silence.lasts(move) >= loss;
+for (int lan = 0; lan < s.lanShown.size(); lan++) {
             long silence = s.running - Math.abs(s.lanHeardAt.get(lan));
             boolean silent = silence >= s.settings.lanTimeoutNanos().get(lan);
             boolean everHeard = s.lanHeardAt.get(lan) > 0;
             MirrorState.Link link = s.lanShown.get(lan);
-            if (silent || stopped) {
+            if (silent || stopped || lost) {
                 link = MirrorState.Link.DOWN;
-            } else if (everHeard) {
+            } else if (everHeard && silence < loss) {
                 link = MirrorState.Link.UP;
             }
             if (link != s.lanShown.get(lan)) {

@@ -67,7 +67,7 @@ class WebCertificatesTest {
             Await.until(
                     "status warns about the expiry",
                     OnServers.PROGRESS,
-                    () -> node2.safekit("status").out().contains("expires on"));
+                    () -> node2.safekit("status").out().matches("(?s).*expires\\s+on.*CERTIFICATE_DATES.*"));
         }
     }
 

@@ -1,5 +1,6 @@
 package safekit.node.web;
 
+import safekit.node.local.Answer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,8 +14,13 @@ final class Mosaic implements Page {
     static final String ROOT = "/safekit/";
     private static final String MODULE = "module=";
 
-    /** Neighbours in the cluster get colours that are far apart: the golden angle, in degrees. */
-    private static final double ANGLE = 137.508;
+    /** The hues go from green to violet, because red and yellow would look like a failure. */
+private static final int GREEN = 100;
+
+private static final int HUES = 190;
+
+/** The golden ratio keeps the colors of neighboring nodes far apart. */
+private static final double HUE_STEP = HUES * 0.618;
 
     private final Path page;
     private final ModuleSight sight;
@@ -54,6 +60,6 @@ final class Mosaic implements Page {
                 font:bold 1rem sans-serif;text-align:center;background:hsl(%2$d 70%% 75%%)">
                 <div>%1$s%3$s</div></body>
                 """
-                .formatted(sight.node(), Math.round(sight.place() * ANGLE) % 360, state);
+                .formatted(sight.node(), GREEN + Math.round(sight.place() * HUE_STEP) % HUES, state);
     }
 }

@@ -106,7 +106,7 @@ class PublicPagesTest {
     void a_tile_names_the_node_and_repeats_nothing_of_the_request() throws IOException {
         assertThat(answer("GET /safekit/mosaic.html")).endsWith("the page");
         assertThat(answer("GET /safekit/mosaic-tile?module=up&tile=3"))
-                .contains("<div>node2</div>", "hsl(138 ");
+                .contains("<div>node2</div>", "hsl(217 ");
         assertThat(answer("GET /safekit/mosaic-tile?module=%3Cscript%3E"))
                 .contains("node2<br>", "not ready")
                 .doesNotContain("script");
