@@ -1,6 +1,5 @@
 package safekit.cli;
 
-import safekit.core.local.Refusal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +9,7 @@ import safekit.api.catalog.UpgradeOperations;
 import safekit.cli.Client.NotRunning;
 import safekit.core.local.LocalMessage.Output;
 import safekit.core.local.LocalMessage.Request;
+import safekit.core.local.Refusal;
 import safekit.core.upgrade.NodeReport;
 
 /**

@@ -40,7 +40,8 @@ public record CheckResult(Level level, Check check, Text passed, @Nullable Probl
         CLOCKS,
         PORTS,
         HEARTBEATS,
-        WITNESS;
+        WITNESS,
+        SETUP;
 
         CheckResult ok(Text passed) {
             return new CheckResult(Level.OK, this, passed, null);

@@ -11,6 +11,9 @@ public sealed interface Fact {
     /** A problem that the node reports to status and that affects the application or its data. */
     record Reported(Problem problem) implements Fact {}
 
+    /** A weakness of the setup that the node can judge by itself. */
+    record Risk(Problem problem) implements Fact {}
+
     /** Why the module could not be started on this node. */
     record StartObstacle(String reason) implements Fact {}
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ public final class FactCodec {
         return switch (fact) {
             case Fact.State(var condition) -> line("state", condition.print());
             case Fact.Reported(var problem) -> line("problem", ProblemCodec.print(problem));
+            case Fact.Risk(var problem) -> line("risk", ProblemCodec.print(problem));
             case Fact.StartObstacle(var reason) -> line("obstacle", reason);
             case Fact.Volume volume -> print(volume);
             case Fact.Unmounted(var directory, var point) -> line("unmounted", directory, point);
@@ -106,10 +108,8 @@ public final class FactCodec {
                 Condition condition = Condition.parse(in.text());
                 yield condition == null ? null : new Fact.State(condition);
             }
-            case "problem" -> {
-                Problem problem = ProblemCodec.parse(in.text());
-                yield problem == null ? null : new Fact.Reported(problem);
-            }
+            case "problem" -> in.problem(Fact.Reported::new);
+            case "risk" -> in.problem(Fact.Risk::new);
             case "obstacle" -> new Fact.StartObstacle(in.text());
             case "volume" -> in.volume();
             case "unmounted" -> new Fact.Unmounted(in.text(), in.text());
@@ -148,6 +148,11 @@ public final class FactCodec {
 
         boolean flag() {
             return Boolean.parseBoolean(text());
+        }
+
+        @Nullable Fact problem(Function<Problem, Fact> kind) {
+            Problem problem = ProblemCodec.parse(text());
+            return problem == null ? null : kind.apply(problem);
         }
 
         Fact.Kind kind() {

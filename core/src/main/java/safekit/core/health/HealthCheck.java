@@ -36,6 +36,7 @@ public final class HealthCheck {
             results.addAll(new ServiceChecks(module, reference, answered).compare());
             results.addAll(StorageChecks.compare(reference, answered));
             results.addAll(NetworkChecks.compare(module, answered));
+            results.addAll(SetupChecks.compare(answered));
         }
         results.sort(Comparator.comparing(CheckResult::check));
         return new ModuleHealth(module.name(), nodes, results);

@@ -5,14 +5,20 @@ package safekit.core.local;
  * versions send and expect these markers, so they are a part of the protocol and must not change.
  */
 public enum Refusal {
- UNKNOWN_OPERATION("%s is not available in this version"),
- UNKNOWN_RESOURCE("no resource %s");
+    UNKNOWN_OPERATION("%s is not available in this version"),
+    UNKNOWN_RESOURCE("no resource %s");
 
- private final String form;
+    private final String form;
 
- Refusal(String form) { this.form = form; }
+    Refusal(String form) {
+        this.form = form;
+    }
 
- public String of(String name) { return form.replace("%s", name); }
+    public String of(String name) {
+        return form.replace("%s", name);
+    }
 
- public boolean isIn(String errors) { return errors.contains(of("")); }
+    public boolean isIn(String errors) {
+        return errors.contains(of(""));
+    }
 }

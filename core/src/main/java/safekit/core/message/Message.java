@@ -1,11 +1,5 @@
 package safekit.core.message;
 
-import java.util.stream.IntStream;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.Arrays;
-import java.util.stream.Collectors;
-import java.util.List;
 import static safekit.core.message.Level.C;
 import static safekit.core.message.Level.D;
 import static safekit.core.message.Level.E;
@@ -13,6 +7,12 @@ import static safekit.core.message.Level.I;
 import static safekit.core.message.Level.S;
 import static safekit.core.message.Level.U;
 
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import safekit.core.base.Check;
 
 /**
@@ -329,8 +329,8 @@ public enum Message {
             "The first resync would replace the files of this node, and they cannot be saved in the"
                     + " quarantine: <reason>. Nothing was changed. Move the files away, or give them"
                     + " up with: safekit second discard -m <module>"),
-START_REFUSED(994, E, "heart", "<command> refused: <why>"),
-NO_PRIMARY_TO_JOIN(995, E, "heart", "second refused: the peer is <state>");
+    START_REFUSED(994, E, "heart", "<command> refused: <why>"),
+    NO_PRIMARY_TO_JOIN(995, E, "heart", "second refused: the peer is <state>");
 
     private final int key;
     private final Level level;
@@ -372,17 +372,26 @@ NO_PRIMARY_TO_JOIN(995, E, "heart", "second refused: the peer is <state>");
     }
 
     /** The values in the places of a logged line; empty if the line is another message. */
-public List<String> valuesIn(LogLine line) {
- if (line.key() != key) { return List.of(); }
- String places = Arrays.stream(pattern.split("<[^>]*>", -1)).map(Pattern::quote).collect(Collectors.joining("(.+?)"));
- Matcher match = Pattern.compile(places, Pattern.DOTALL).matcher(line.text());
- return match.matches() ? IntStream.rangeClosed(1, match.groupCount()).mapToObj(match::group).toList() : List.of();
-}
+    public List<String> valuesIn(LogLine line) {
+        if (line.key() != key) {
+            return List.of();
+        }
+        String places =
+                Arrays.stream(pattern.split("<[^>]*>", -1))
+                        .map(Pattern::quote)
+                        .collect(Collectors.joining("(.+?)"));
+        Matcher match = Pattern.compile(places, Pattern.DOTALL).matcher(line.text());
+        return match.matches()
+                ? IntStream.rangeClosed(1, match.groupCount()).mapToObj(match::group).toList()
+                : List.of();
+    }
 
-/** The first of {@link #valuesIn}, or an empty text. */
-public String firstValueIn(LogLine line) { return valuesIn(line).stream().findFirst().orElse("").strip(); }
+    /** The first of {@link #valuesIn}, or an empty text. */
+    public String firstValueIn(LogLine line) {
+        return valuesIn(line).stream().findFirst().orElse("").strip();
+    }
 
-private String fill(Object... values) {
+    private String fill(Object... values) {
         var text = new StringBuilder();
         var used = 0;
         var from = 0;

@@ -178,9 +178,9 @@ final class Display {
         Beat peer = s.peer;
         boolean stopped = peer != null && peer.standIn();
         // An arbiter or fencing gives the peer up long before the heartbeats time out.
-long loss = s.settings.lossNanos();
-boolean lost = s.phase == Phase.ALONE && Silence.lasts(move) >= loss;
-for (int lan = 0; lan < s.lanShown.size(); lan++) {
+        long loss = s.settings.lossNanos();
+        boolean lost = s.phase == Phase.ALONE && Silence.lasts(move) >= loss;
+        for (int lan = 0; lan < s.lanShown.size(); lan++) {
             long silence = s.running - Math.abs(s.lanHeardAt.get(lan));
             boolean silent = silence >= s.settings.lanTimeoutNanos().get(lan);
             boolean everHeard = s.lanHeardAt.get(lan) > 0;

@@ -562,7 +562,9 @@ final class StartRules {
         LeaveRules.close(move, new MirrorState.Ending(Action.stop, false, false));
     }
 
-    private static void refuseSecond(Move move, LogLine refusal) {move.because(refusal.text()); move.log(refusal);
+    private static void refuseSecond(Move move, LogLine refusal) {
+        move.because(refusal.text());
+        move.log(refusal);
         LeaveRules.close(move, new MirrorState.Ending(Action.stop, false, false));
     }
 }

@@ -148,7 +148,8 @@ public enum ProblemCode {
     CLOCKS_DIFFER(WARNING),
     SINGLE_NETWORK(WARNING),
     NO_PROTECTION(WARNING),
-    WITNESS_ONLY(WARNING);
+    WITNESS_ONLY(WARNING),
+    NOT_STARTED_AT_BOOT(WARNING);
 
     /** How a kind of problem relates to others, and to what an administrator has done. */
     public enum Trait {

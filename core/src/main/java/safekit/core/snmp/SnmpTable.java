@@ -1,8 +1,5 @@
 package safekit.core.snmp;
 
-import safekit.core.status.Verdict;
-import safekit.core.problem.Language;
-import safekit.core.problem.Problem;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -13,6 +10,9 @@ import java.util.stream.Collectors;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.failover.Resources;
+import safekit.core.problem.Language;
+import safekit.core.problem.Problem;
+import safekit.core.status.Verdict;
 
 /**
  * The values of the MIB's objects, in the form that the script snmpsafekit reads: one line for each
@@ -23,8 +23,8 @@ public final class SnmpTable {
     private static final int MODULE_TABLE = 1;
     private static final int RESOURCE_TABLE = 2;
     private static final int VERDICT = 4;
-private static final int PROBLEM_TABLE = 5;
-private static final int ENTRY = 1;
+    private static final int PROBLEM_TABLE = 5;
+    private static final int ENTRY = 1;
     private static final int MAX_TEXT_BYTES = 255;
 
     private final Map<int[], String> objects = new TreeMap<>(Arrays::compare);
@@ -48,21 +48,21 @@ private static final int ENTRY = 1;
     }
 
     /** Adds the severity of the verdict, and a row for each of its problems. */
-public void add(Verdict verdict) {
- put(integer(verdict.exitCode()), VERDICT, 0);
- Set<Integer> taken = new HashSet<>();
- for (Problem problem : verdict.problems()) {
-  int index = index(problem.id(), taken);
-  put(text(problem.code().name()), PROBLEM_TABLE, ENTRY, 2, index);
-  put(integer(problem.severity().exitCode()), PROBLEM_TABLE, ENTRY, 3, index);
-  put(text(problem.node()), PROBLEM_TABLE, ENTRY, 4, index);
-  put(text(problem.module()), PROBLEM_TABLE, ENTRY, 5, index);
-  put(text(problem.subject().item()), PROBLEM_TABLE, ENTRY, 6, index);
-  put(text(problem.title(Language.ENGLISH)), PROBLEM_TABLE, ENTRY, 7, index);
- }
-}
+    public void add(Verdict verdict) {
+        put(integer(verdict.exitCode()), VERDICT, 0);
+        Set<Integer> taken = new HashSet<>();
+        for (Problem problem : verdict.problems()) {
+            int index = index(problem.id(), taken);
+            put(text(problem.code().name()), PROBLEM_TABLE, ENTRY, 2, index);
+            put(integer(problem.severity().exitCode()), PROBLEM_TABLE, ENTRY, 3, index);
+            put(text(problem.node()), PROBLEM_TABLE, ENTRY, 4, index);
+            put(text(problem.module()), PROBLEM_TABLE, ENTRY, 5, index);
+            put(text(problem.subject().item()), PROBLEM_TABLE, ENTRY, 6, index);
+            put(text(problem.title(Language.ENGLISH)), PROBLEM_TABLE, ENTRY, 7, index);
+        }
+    }
 
-public String print() {
+    public String print() {
         var lines = new StringBuilder();
         objects.forEach((suffix, value) -> lines.append(oid(suffix) + "\t" + value + "\n"));
         return lines.toString();

@@ -45,8 +45,8 @@ public record Ending(boolean ordered, boolean shutdown, String reason) {
         boolean shutdown = false;
         for (LogLine line : chain) {
             String action = Message.ACTION_CALLED.firstValueIn(line).split(" ", 2)[0];
-ordered |= Set.of("stop", "forcestop", "shutdown").contains(action);
-shutdown |= action.equals("shutdown");
+            ordered |= Set.of("stop", "forcestop", "shutdown").contains(action);
+            shutdown |= action.equals("shutdown");
             boolean tells = line.level() == Level.E || line.level() == Level.C;
             if (tells && SCRIPTS.contains(line.key())) {
                 script = script.isEmpty() ? line.text() : script;

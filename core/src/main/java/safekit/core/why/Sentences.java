@@ -74,8 +74,6 @@ final class Sentences {
     /** How the state machine words its decisions in the log. */
     private static final Pattern DECISION = Pattern.compile("[A-Z]+: (.+)");
 
-    
-
     private record Form(Pattern line, String sentence) {}
 
     private Sentences() {}
@@ -93,7 +91,7 @@ final class Sentences {
     }
 
     private static String decision(String text) {
-        
+
         Matcher decision = DECISION.matcher(text);
         if (!decision.matches()) {
             return ended(text);

@@ -1,7 +1,7 @@
 package safekit.core.why;
 
-import java.util.stream.Stream;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.message.Level;
 import safekit.core.message.LogLine;
@@ -34,9 +34,11 @@ public record StartLog(List<LogLine> lines) {
     }
 
     /** Whether {@code second} was refused because no primary runs. */
-public boolean lacksPrimary() { return lines.stream().anyMatch(line -> line.key() == Message.NO_PRIMARY_TO_JOIN.key()); }
+    public boolean lacksPrimary() {
+        return lines.stream().anyMatch(line -> line.key() == Message.NO_PRIMARY_TO_JOIN.key());
+    }
 
-/** Whether the module got as far as deciding on its role, whatever came of it. */
+    /** Whether the module got as far as deciding on its role, whatever came of it. */
     public boolean hasDecided() {
         return refusal() != null || lines.stream().anyMatch(StartLog::startsApplication);
     }
@@ -48,10 +50,12 @@ public boolean lacksPrimary() { return lines.stream().anyMatch(line -> line.key(
                 || line.key() == Message.EXTERNAL_IMPOSSIBLE.key()
                 || line.key() == Message.HINT_EXTERNAL.key()
                 || line.key() == Message.FIRST_RESYNC_REFUSED.key()
-                || line.key() == Message.START_REFUSED.key() || line.key() == Message.NO_PRIMARY_TO_JOIN.key();
+                || line.key() == Message.START_REFUSED.key()
+                || line.key() == Message.NO_PRIMARY_TO_JOIN.key();
     }
 
     private static boolean startsApplication(LogLine line) {
-        return Stream.of(Message.SCRIPT_LOGGED, Message.SCRIPT_NOT_LOGGED).anyMatch(message -> message.firstValueIn(line).matches("start_(prim|both)( .*)?"));
+        return Stream.of(Message.SCRIPT_LOGGED, Message.SCRIPT_NOT_LOGGED)
+                .anyMatch(message -> message.firstValueIn(line).matches("start_(prim|both)( .*)?"));
     }
 }

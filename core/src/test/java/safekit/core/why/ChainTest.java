@@ -35,7 +35,7 @@ class ChainTest {
                 from(
                         10,
                         Message.RESOURCE_DOWN.line("tcp.web", "tcpcheck").from("tcpcheck"),
-                        trace("failover rule t_web wants restart: tcp.web == down is true"),
+                        trace("The failover rule t_web asks for restart: tcp.web == down is true"),
                         Message.ACTION_FROM_RULE.line("restart", "t_web"),
                         Message.LOCAL_STATE.line("UP Transient"),
                         Message.SCRIPT_LOGGED.line("stop_both", "userlog_1.ulog"),

@@ -132,11 +132,11 @@ public final class Node {
         for (Node node : nodes) {
             String condition = "safeadmin of " + node.name() + " answers";
             try {
- node.awaitThat(condition, TRANSITION, node::daemonAnswers);
-} catch (AssertionError timeout) {
- String output = node.sh("tail -n 30 safeadmin.out").out();
- throw new AssertionError(timeout.getMessage() + "\n" + output, timeout);
-}
+                node.awaitThat(condition, TRANSITION, node::daemonAnswers);
+            } catch (AssertionError timeout) {
+                String output = node.sh("tail -n 30 safeadmin.out").out();
+                throw new AssertionError(timeout.getMessage() + "\n" + output, timeout);
+            }
         }
     }
 

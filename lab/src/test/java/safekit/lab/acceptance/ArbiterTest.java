@@ -40,6 +40,8 @@ class ArbiterTest extends WithArbiter {
             client.awaitProgress(PROGRESS);
             pair.lab().cut(Cut.around(primary.name()));
             secondary.becomes("ALONE Ready").logged(GRANTED);
+            assertThat(secondary.log())
+                    .anyMatch(line -> line.contains("heartbeat.default set to down"));
             primary.becomes("WAIT NotReady").logged(REFUSED);
             client.awaitProgress(PROGRESS);
             assertThat(pair.verify(client).lost()).isEmpty();

@@ -46,8 +46,11 @@ class SnmpTest extends OnTwoNodes {
         node1.stop();
         shows(node1, 0, "STOP NotReady");
         shows(node2, 2, "ALONE Ready");
-Await.until("snmpwalk shows the problem", PROGRESS, () -> walk(node2, BASE + ".1.5").contains("STOPPED_ON_REQUEST"));
-assertThat(walk(node2, BASE + ".1.4")).startsWith(BASE + ".1.4.0 1\n");
+        Await.until(
+                "snmpwalk shows the problem",
+                PROGRESS,
+                () -> walk(node2, BASE + ".1.5").contains("STOPPED_ON_REQUEST"));
+        assertThat(walk(node2, BASE + ".1.4")).startsWith(BASE + ".1.4.0 1\n");
         // Not another swap, which within 10 s of the first would count as a retransmission.
         assertThat(setAction(node1, RESTART).err()).contains("inconsistentValue");
     }

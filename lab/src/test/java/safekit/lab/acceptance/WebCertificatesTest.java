@@ -67,7 +67,10 @@ class WebCertificatesTest {
             Await.until(
                     "status warns about the expiry",
                     OnServers.PROGRESS,
-                    () -> node2.safekit("status").out().matches("(?s).*expires\\s+on.*CERTIFICATE_DATES.*"));
+                    () ->
+                            node2.safekit("status")
+                                    .out()
+                                    .matches("(?s).*expires\\s+on.*CERTIFICATE_DATES.*"));
         }
     }
 

@@ -8,11 +8,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import safekit.core.local.Refusal;
 import safekit.core.base.ModuleState;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.failover.ResourceLimit;
 import safekit.core.failover.Resources;
+import safekit.core.local.Refusal;
 import safekit.core.maintenance.Directive;
 import safekit.core.message.LogLine;
 import safekit.core.message.Message;
@@ -149,7 +149,9 @@ final class Requests {
     /** The answer to a question for the value of a resource. */
     static Answer value(ResourceBoard board, String name) {
         String value = board.value(name);
-        return value.isEmpty() ? Answer.error(Refusal.UNKNOWN_RESOURCE.of(name)) : Answer.ok(value + "\n");
+        return value.isEmpty()
+                ? Answer.error(Refusal.UNKNOWN_RESOURCE.of(name))
+                : Answer.ok(value + "\n");
     }
 
     private Answer set(List<String> words) {

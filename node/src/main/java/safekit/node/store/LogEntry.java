@@ -1,8 +1,8 @@
 package safekit.node.store;
 
-import safekit.core.message.Message;
 import safekit.api.monitoring.LogMessage;
 import safekit.core.message.LogLine;
+import safekit.core.message.Message;
 
 /**
  * A line of the module log as stored.

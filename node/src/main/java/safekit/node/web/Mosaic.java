@@ -1,9 +1,9 @@
 package safekit.node.web;
 
-import safekit.node.local.Answer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import safekit.node.local.Answer;
 
 /**
  * Answers {@code /safekit/mosaic.html}, the test page of a farm. Each of its many frames fetches
@@ -15,12 +15,12 @@ final class Mosaic implements Page {
     private static final String MODULE = "module=";
 
     /** The hues go from green to violet, because red and yellow would look like a failure. */
-private static final int GREEN = 100;
+    private static final int GREEN = 100;
 
-private static final int HUES = 190;
+    private static final int HUES = 190;
 
-/** The golden ratio keeps the colors of neighboring nodes far apart. */
-private static final double HUE_STEP = HUES * 0.618;
+    /** The golden ratio keeps the colors of neighboring nodes far apart. */
+    private static final double HUE_STEP = HUES * 0.618;
 
     private final Path page;
     private final ModuleSight sight;
@@ -60,6 +60,7 @@ private static final double HUE_STEP = HUES * 0.618;
                 font:bold 1rem sans-serif;text-align:center;background:hsl(%2$d 70%% 75%%)">
                 <div>%1$s%3$s</div></body>
                 """
-                .formatted(sight.node(), GREEN + Math.round(sight.place() * HUE_STEP) % HUES, state);
+                .formatted(
+                        sight.node(), GREEN + Math.round(sight.place() * HUE_STEP) % HUES, state);
     }
 }

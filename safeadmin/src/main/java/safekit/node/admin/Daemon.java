@@ -111,7 +111,7 @@ final class Daemon implements AutoCloseable {
     private final EventParts events;
     private final WebParts web;
     private final SnmpExport snmp;
-private final HandlerParts shared;
+    private final HandlerParts shared;
     private final Notifications notifications;
     private final BootMark bootMark;
     private final BootStarts bootStarts;
@@ -217,8 +217,7 @@ private final HandlerParts shared;
         this.listener = new LinkListener(here);
         this.topology = new Topology(home, cluster, members, here);
         this.volumes = new VolumeWatch(home, modules, supervisor, bootStarts, parts.standIn());
-        var probe =
-                new ModuleProbe(supervisor.questions(), conditions, supervisor.settings().sight());
+        var probe = new ModuleProbe(supervisor.questions(), conditions, supervisor.settings());
         this.health = new HealthParts(home, cluster, members, probe, handlers, here);
         this.web = new WebParts(services, members, handlers, dispatcher, events.bus());
         this.snmp = new SnmpExport(home, events.bus(), supervisor.settings().sight(), dispatcher);
@@ -254,7 +253,7 @@ private final HandlerParts shared;
         new LockStore(home.arbiter()).register(handlers, problems);
         new JobHandlers(jobs).register(handlers);
         handlers.requireComplete();
-return shared;
+        return shared;
     }
 
     /**

@@ -1,6 +1,5 @@
 package safekit.node.module.arbiter;
 
-import safekit.core.local.Refusal;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -13,6 +12,7 @@ import safekit.api.cluster.LockReply;
 import safekit.core.bytes.Refusal;
 import safekit.core.bytes.Refused;
 import safekit.core.local.LocalMessage.Request;
+import safekit.core.local.Refusal;
 import safekit.core.protection.LockAnswer;
 import safekit.node.local.LinkConnection;
 

@@ -1,6 +1,5 @@
 package safekit.node.admin.event;
 
-import safekit.core.local.Refusal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +12,7 @@ import safekit.api.event.Event;
 import safekit.core.base.DisplayState;
 import safekit.core.farm.MemberTable;
 import safekit.core.local.LocalMessage.Request;
+import safekit.core.local.Refusal;
 import safekit.core.status.Condition;
 import safekit.node.cluster.Cluster;
 import safekit.node.event.EventBuffer;

@@ -1,6 +1,5 @@
 package safekit.node.admin.health;
 
-import safekit.core.local.Refusal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +24,7 @@ import safekit.core.health.HealthCheck;
 import safekit.core.health.ModuleHealth;
 import safekit.core.health.NodeFacts;
 import safekit.core.local.LocalMessage.Request;
+import safekit.core.local.Refusal;
 import safekit.core.problem.Language;
 import safekit.node.admin.install.Modules;
 import safekit.node.cluster.Cluster;

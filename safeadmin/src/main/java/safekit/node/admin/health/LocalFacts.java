@@ -18,6 +18,7 @@ import safekit.core.config.module.network.Heartbeat;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.health.Fact;
 import safekit.core.health.Fact.Topic;
+import safekit.core.health.SetupChecks;
 import safekit.core.status.Condition;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.install.Requirements;
@@ -68,6 +69,9 @@ public final class LocalFacts {
         var facts = new ArrayList<Fact>();
         running.forEach((topic, task) -> facts.addAll(await(topic, task)));
         probe.seriousProblems(module).forEach(problem -> facts.add(new Fact.Reported(problem)));
+        if (full) {
+            facts.addAll(SetupChecks.of(module, config, probe.survivesReboot(home.module(module))));
+        }
         Optional<Condition> after = condition(module);
         if (after.isPresent() && after.map(Condition::state).equals(before.map(Condition::state))) {
             facts.add(new Fact.State(after.get()));

@@ -9,18 +9,22 @@ import safekit.core.problem.Problem;
 import safekit.core.status.Condition;
 import safekit.node.admin.supervision.ClusterSight;
 import safekit.node.admin.supervision.ModuleCalls;
+import safekit.node.admin.supervision.ModuleSettings;
 import safekit.node.admin.table.ModuleConditions;
+import safekit.node.home.ModuleHome;
 
 /** Reads the state of this node's modules for the health check. Thread-safe. */
 public final class ModuleProbe {
     private final ModuleCalls calls;
     private final ModuleConditions conditions;
     private final ClusterSight sight;
+    private final ModuleSettings settings;
 
-    public ModuleProbe(ModuleCalls calls, ModuleConditions conditions, ClusterSight sight) {
+    public ModuleProbe(ModuleCalls calls, ModuleConditions conditions, ModuleSettings settings) {
         this.calls = calls;
         this.conditions = conditions;
-        this.sight = sight;
+        this.sight = settings.sight();
+        this.settings = settings;
     }
 
     /** The conditions of all modules, as of their last signs of life. Does not wait. */
@@ -46,6 +50,10 @@ public final class ModuleProbe {
                 .filter(each -> each.module().equals(module))
                 .filter(each -> each.impact().isImmediate())
                 .toList();
+    }
+
+    boolean survivesReboot(ModuleHome module) throws IOException {
+        return settings.survivesReboot(module);
     }
 
     /** The value of a resource of a running module. */

@@ -1,6 +1,5 @@
 package safekit.node.admin.notification;
 
-import safekit.core.local.Refusal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +15,7 @@ import safekit.api.catalog.NotificationOperations;
 import safekit.api.notification.NotificationStatus;
 import safekit.api.notification.NotificationStatus.Sender;
 import safekit.core.local.LocalMessage.Request;
+import safekit.core.local.Refusal;
 import safekit.node.admin.link.NodeQuery;
 import safekit.node.admin.operation.Json;
 import safekit.node.cluster.Cluster;

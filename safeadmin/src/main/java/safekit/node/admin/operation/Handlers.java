@@ -1,6 +1,5 @@
 package safekit.node.admin.operation;
 
-import safekit.core.local.Refusal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +14,7 @@ import safekit.api.Problem;
 import safekit.api.Result;
 import safekit.api.catalog.Catalog;
 import safekit.core.base.Check;
+import safekit.core.local.Refusal;
 
 /** The handler of each operation. All are registered before the first request arrives. */
 public final class Handlers {
@@ -115,7 +115,6 @@ public final class Handlers {
     }
 
     static CommandFailed unavailable(String name) {
-        return new CommandFailed(
-                Problem.Code.UNSUPPORTED, Refusal.UNKNOWN_OPERATION.of(name));
+        return new CommandFailed(Problem.Code.UNSUPPORTED, Refusal.UNKNOWN_OPERATION.of(name));
     }
 }

@@ -1,10 +1,5 @@
 package safekit.node.admin.snmp;
 
-import safekit.api.CommandFailed;
-import safekit.core.status.Verdict;
-import java.util.List;
-import safekit.core.problem.Problem;
-import safekit.core.problem.ProblemCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,16 +8,21 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
 import safekit.core.snmp.SnmpAccess;
 import safekit.core.snmp.SnmpTable;
+import safekit.core.status.Verdict;
 import safekit.node.admin.event.EventBus;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.operation.Dispatcher;
@@ -72,9 +72,13 @@ public final class SnmpExport implements AutoCloseable {
     }
 
     /** Gives the verdict from the nodes' last reports, without waiting for any node. */
-public interface VerdictSource { Verdict current() throws IOException, CommandFailed; }
+    public interface VerdictSource {
+        Verdict current() throws IOException, CommandFailed;
+    }
 
-public void start(VerdictSource verdicts) { Thread.ofPlatform().name("snmp").daemon().start(() -> run(verdicts)); }
+    public void start(VerdictSource verdicts) {
+        Thread.ofPlatform().name("snmp").daemon().start(() -> run(verdicts));
+    }
 
     private void run(VerdictSource verdicts) {
         try {
@@ -163,12 +167,15 @@ public void start(VerdictSource verdicts) { Thread.ofPlatform().name("snmp").dae
             }
             objects.add(module.getValue(), name, state, resources);
         }
-        try { objects.add(verdicts.current()); } catch (CommandFailed e) {
- // The modules' states are still worth showing.
- Problem failure = ProblemCode.CHECK_FAILED.problem().about("status").with("error", e.sentence());
- objects.add(new Verdict("", List.of(), List.of(), List.of(failure)));
-}
-return objects.print();
+        try {
+            objects.add(verdicts.current());
+        } catch (CommandFailed e) {
+            // The modules' states are still worth showing.
+            Problem failure =
+                    ProblemCode.CHECK_FAILED.problem().about("status").with("error", e.sentence());
+            objects.add(new Verdict("", List.of(), List.of(), List.of(failure)));
+        }
+        return objects.print();
     }
 
     private static DisplayState parse(String state) {

@@ -186,7 +186,9 @@ public final class BootStarts {
             cancel(modules.required(name));
         } catch (IOException | CommandFailed e) {
             String reason =
-                    e instanceof CommandFailed failed && !failed.problem().cause().isEmpty() ? failed.problem().cause() : String.valueOf(e.getMessage());
+                    e instanceof CommandFailed failed && !failed.problem().cause().isEmpty()
+                            ? failed.problem().cause()
+                            : String.valueOf(e.getMessage());
             supervisor.settings().sight().startRefused(name, reason);
             LOG.log(ERROR, "module {0} does not start yet: {1}", name, e);
             Future<?> _ = later.schedule(() -> start(name), RETRY_SECONDS, TimeUnit.SECONDS);

@@ -1,12 +1,12 @@
 package safekit.node.admin.supervision;
 
-import safekit.core.base.ModuleState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
+import safekit.core.base.ModuleState;
 import safekit.core.message.LogLine;
 import safekit.core.message.Message;
 import safekit.core.why.Ending;
@@ -26,7 +26,11 @@ public record Endings(Records records) {
                 chain.stream()
                         .filter(line -> line.key() == Message.LOCAL_STATE.key())
                         .reduce((_, later) -> later)
-                        .filter(line -> Message.LOCAL_STATE.firstValueIn(line).startsWith(ModuleState.STOP.name()))
+                        .filter(
+                                line ->
+                                        Message.LOCAL_STATE
+                                                .firstValueIn(line)
+                                                .startsWith(ModuleState.STOP.name()))
                         .isPresent();
         return stopped ? Ending.of(chain) : new Ending(false, false, "");
     }

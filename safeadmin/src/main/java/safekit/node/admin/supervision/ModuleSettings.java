@@ -76,12 +76,20 @@ public record ModuleSettings(Modules modules, ClusterSight sight, LifeChecks lif
      * the configuration.
      */
     public boolean startsAtBoot(ModuleHome module) throws IOException {
+        return startsAtBoot(module, StartMark.of(module).isSet());
+    }
+
+    private boolean startsAtBoot(ModuleHome module, boolean started) throws IOException {
         @Nullable Boolean set = UserSetting.of(module, UserSetting.BOOT).read();
         BootSetting configured = boot(module);
         return set != null
                 ? set
-                : configured == BootSetting.ON
-                        || (configured == BootSetting.AUTO && StartMark.of(module).isSet());
+                : configured == BootSetting.ON || (configured == BootSetting.AUTO && started);
+    }
+
+    /** Whether the module, if it is running, starts again after a reboot. */
+    public boolean survivesReboot(ModuleHome module) throws IOException {
+        return startsAtBoot(module, true);
     }
 
     /**

@@ -1,6 +1,5 @@
 package safekit.node.admin.support;
 
-import safekit.core.local.Refusal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
@@ -19,6 +18,7 @@ import safekit.api.catalog.MonitoringOperations;
 import safekit.api.monitoring.HealthFacts;
 import safekit.core.health.Fact;
 import safekit.core.local.LocalMessage.Request;
+import safekit.core.local.Refusal;
 import safekit.node.admin.link.NodeNames;
 import safekit.node.admin.link.NodeQuery;
 import safekit.node.cluster.Cluster;

@@ -149,9 +149,7 @@ final class StartDecision {
         String why = log.refusal();
         if (why != null) {
             var refusal = new CommandFailed(Problem.Code.CONFLICT, why);
-            throw log.lacksPrimary()
-                    ? withStartOfPeer(refusal, module)
-                    : refusal;
+            throw log.lacksPrimary() ? withStartOfPeer(refusal, module) : refusal;
         }
         if (!runs) {
             String what = "ended before %s was decided".formatted(command);

@@ -1,6 +1,5 @@
 package safekit.node.admin.web.account;
 
-import safekit.core.local.Refusal;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
+import safekit.core.local.Refusal;
 import safekit.core.web.SharedState;
 import safekit.node.admin.web.account.Peers.Members;
 import safekit.node.local.Reporter;

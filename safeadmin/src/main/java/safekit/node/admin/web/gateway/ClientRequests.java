@@ -1,6 +1,5 @@
 package safekit.node.admin.web.gateway;
 
-import safekit.core.local.Refusal;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -20,6 +19,7 @@ import safekit.api.catalog.EventOperations;
 import safekit.api.web.DataLoss;
 import safekit.api.web.Envelope;
 import safekit.core.local.LocalMessage.Request;
+import safekit.core.local.Refusal;
 import safekit.node.admin.link.NodeForwarder;
 import safekit.node.admin.link.NodeNames;
 import safekit.node.admin.operation.Dispatcher;

@@ -1,6 +1,5 @@
 package safekit.node.admin.handler.monitoring;
 
-import safekit.core.snmp.SnmpTable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -29,6 +28,7 @@ import safekit.core.problem.Problem;
 import safekit.core.problem.ProblemCode;
 import safekit.core.problem.ProblemCodec;
 import safekit.core.problem.Severity;
+import safekit.core.snmp.SnmpTable;
 import safekit.core.status.Judgement;
 import safekit.core.status.Member;
 import safekit.core.status.ProblemPayload;
@@ -104,16 +104,17 @@ class EveryProblemTest {
     }
 
     @ParameterizedTest
-@EnumSource(ProblemCode.class)
-void snmp_shows_them_too(ProblemCode code) throws IOException {
- Problem problem = example(code).reportedBy("node2");
- var table = new SnmpTable();
- table.add(new Verdict("node1", List.of(), List.of(), List.of(problem)));
- String severity = Integer.toString(problem.severity().exitCode());
- assertThat(table.print().lines().map(line -> line.split("\t", 3)[2])).startsWith(severity, code.name(), severity, "node2", "db", "thing");
-}
+    @EnumSource(ProblemCode.class)
+    void snmp_shows_them_too(ProblemCode code) throws IOException {
+        Problem problem = example(code).reportedBy("node2");
+        var table = new SnmpTable();
+        table.add(new Verdict("node1", List.of(), List.of(), List.of(problem)));
+        String severity = Integer.toString(problem.severity().exitCode());
+        assertThat(table.print().lines().map(line -> line.split("\t", 3)[2]))
+                .startsWith(severity, code.name(), severity, "node2", "db", "thing");
+    }
 
-/** Gives each parameter of the code's texts a value. */
+    /** Gives each parameter of the code's texts a value. */
     private static Problem example(ProblemCode code) throws IOException {
         Path catalog =
                 Path.of(

@@ -1,0 +1,38 @@
+package safekit.core.health;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+
+/** Finds settings that do no harm today, but will let the application down after a failure. */
+public final class SetupChecks {
+    private SetupChecks() {}
+
+    /** The risks of a module on this node. */
+    public static List<Fact> of(String module, ModuleConfig config, boolean startsAtBoot) {
+        var risks = new ArrayList<Problem>();
+        if (!startsAtBoot) {
+            risks.add(
+                    ProblemCode.NOT_STARTED_AT_BOOT
+                            .here()
+                            .fixedBy(Fix.run("safekit boot on -m " + module)));
+        }
+        return risks.stream().<Fact>map(Fact.Risk::new).toList();
+    }
+
+    /** A risk that concerns no particular node is listed once. */
+    static List<CheckResult> compare(List<NodeFacts> nodes) {
+        var distinct = new LinkedHashMap<String, Problem>();
+        for (NodeFacts node : nodes) {
+            for (Fact.Risk risk : node.all(Fact.Risk.class)) {
+                Problem problem = risk.problem().reportedBy(node.node());
+                distinct.putIfAbsent(problem.id(), problem);
+            }
+        }
+        return distinct.values().stream().map(CheckResult.Check.SETUP::warn).toList();
+    }
+}
