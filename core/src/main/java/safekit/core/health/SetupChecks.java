@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.application.Errd;
+import safekit.core.config.module.checker.Checker;
 import safekit.core.problem.Fix;
 import safekit.core.problem.Problem;
 import safekit.core.problem.ProblemCode;
@@ -21,7 +23,20 @@ public final class SetupChecks {
                             .here()
                             .fixedBy(Fix.run("safekit boot on -m " + module)));
         }
+        if (config.user() != null && !monitorsApplication(config)) {
+            risks.add(ProblemCode.APPLICATION_NOT_MONITORED.problem());
+        }
         return risks.stream().<Fact>map(Fact.Risk::new).toList();
+    }
+
+    private static boolean monitorsApplication(ModuleConfig config) {
+        Errd errd = config.errd();
+        return (errd != null && !errd.processes().isEmpty())
+                || config.checkers().stream()
+                        .anyMatch(
+                                each ->
+                                        each instanceof Checker.Tcp
+                                                || each instanceof Checker.Custom);
     }
 
     /** A risk that concerns no particular node is listed once. */

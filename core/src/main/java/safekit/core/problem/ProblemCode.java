@@ -149,7 +149,8 @@ public enum ProblemCode {
     SINGLE_NETWORK(WARNING),
     NO_PROTECTION(WARNING),
     WITNESS_ONLY(WARNING),
-    NOT_STARTED_AT_BOOT(WARNING);
+    NOT_STARTED_AT_BOOT(WARNING),
+    APPLICATION_NOT_MONITORED(WARNING);
 
     /** How a kind of problem relates to others, and to what an administrator has done. */
     public enum Trait {
