@@ -25,7 +25,7 @@ checkout = rm -rf target/before && git clone -q . target/before && git -C target
 # Java compiles for speed here, as it does in use.
 LONG_LAB := mvn -B -pl lab test -Pacceptance -Dlab.java.options=
 
-.PHONY: help test test-all prepare-demo prepare-test prepare-packages unit check formatted lint format sim dist packages check-packages test-packages test-month try-packages lab stories screenshot compatibility mixed-versions demo bench soak days classes clean
+.PHONY: help test test-all prepare-demo prepare-test prepare-packages unit check formatted lint format sim dist packages check-packages test-packages test-month try-packages lab stories screenshot compatibility mixed-versions demo bench soak endurance days classes clean
 
 help:
 	@echo "make test     unit tests, the main acceptance tests and the main stories, then the time of each class"
@@ -48,6 +48,7 @@ help:
 	@echo "make demo     a failover on two hosts, a farm of three, then the web console: ARGS=--exit to end by itself"
 	@echo "make bench    figures and their baselines: AREA=console, failover, farm, footprint, replication, resync, sim, web; QUICK=1; for failover ONLY=arbiter,no_arbiter,load,takeover; for replication ONLY=jobs TARGETS=alone,sync BEFORE=commit"
 	@echo "make soak     what CI runs small at its full size, hours: SEEDS=200000 DAYS=500 ROUNDS=100 OPERATIONS=1000000"
+	@echo "make endurance  memory, descriptors, threads and SAFEVAR under switchovers and web users: MINUTES=60"
 	@echo "make days     days of a random administrator, a part of soak: DAYS=500 from SEED=1 on PAIRS=10, or ONLY=7,9"
 	@echo "make sim      simulation: SEEDS=100000, or SEED=7 to replay one with its trace, STEPS=3,8 of it; COMMIT=write or sync; WITH=arbiter or fencing"
 
@@ -182,10 +183,14 @@ soak: prepare-test $(BUILT)
 	$(LONG_LAB) -Dtest=ManyServersTest -Dfarm.servers=8
 	$(LONG_LAB) -Dtest=ManyModulesTest -Dmodules.count=32
 	$(LONG_LAB) -Dtest=SteadyTest -Dsteady.minutes=$(or $(MINUTES),45)
+	$(MAKE) endurance
 	$(MAKE) compatibility
 	$(MAKE) mixed-versions
 	$(MAKE) try-packages
 	$(MAKE) test-month
+
+endurance: prepare-test $(BUILT)
+	$(LONG_LAB) -Dtest=EnduranceTest -Dendurance.minutes=$(or $(MINUTES),60)
 
 # Processes live for seconds here, so Java compiles as in `make lab`.
 days: prepare-test $(BUILT)
