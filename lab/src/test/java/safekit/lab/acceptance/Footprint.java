@@ -6,7 +6,7 @@ import safekit.lab.product.Node;
 /**
  * What a process of the product uses at one moment.
  *
- * @param heap bytes of living objects, after a collection
+ * @param heap bytes of living objects, after a collection; 0 if the process does not allow jcmd
  * @param resident bytes of memory, with what the collector has not given back
  * @param open descriptors
  * @param cpu time since it was started
@@ -24,7 +24,9 @@ record Footprint(
     /** The question to the host; $1 is the process id, $2 the directory of a JDK. */
     private static final String ASK =
             """
-            "$2"/bin/jcmd $1 GC.class_histogram | awk '/^Total/ {print $3}'
+            if grep -q DisableAttachMechanism /proc/$1/cmdline; then echo 0; else
+                "$2"/bin/jcmd $1 GC.class_histogram | awk '/^Total/ {print $3}'
+            fi
             awk '/^VmRSS/ {print $2 * 1024}' /proc/$1/status
             ls /proc/$1/fd | wc -l
             ls /proc/$1/task | wc -l
