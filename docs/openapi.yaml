@@ -53,6 +53,50 @@ paths:
                 $ref: '#/components/schemas/SessionInfo'
         default:
           $ref: '#/components/responses/Problem'
+  /me/password:
+    put:
+      operationId: putMePassword
+      tags:
+      - web
+      summary: Change the caller's own password on all nodes
+      description: The user's sessions end. A wrong current password counts as a failed login.
+      x-role: Monitor
+      x-operation: web password
+      x-command: ''
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                current:
+                  type: string
+                  format: password
+                  description: The password that is being replaced
+                  examples:
+                  - correct horse battery
+                password:
+                  type: string
+                  format: password
+                  examples:
+                  - correct horse battery
+              required:
+              - current
+              - password
+              additionalProperties: false
+            example:
+              current: correct horse battery
+              password: correct horse battery
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Changed'
+        default:
+          $ref: '#/components/responses/Problem'
   /status:
     get:
       operationId: getStatus
@@ -1217,7 +1261,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Done'
+                $ref: '#/components/schemas/Changed'
         default:
           $ref: '#/components/responses/Problem'
   /notifications/webhook/{name}:
@@ -1316,7 +1360,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Done'
+                $ref: '#/components/schemas/Changed'
         default:
           $ref: '#/components/responses/Problem'
   /notifications/program/{name}:
@@ -1390,7 +1434,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Done'
+                $ref: '#/components/schemas/Changed'
         default:
           $ref: '#/components/responses/Problem'
   /notifications/targets/{name}:
@@ -1416,7 +1460,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Done'
+                $ref: '#/components/schemas/Changed'
         default:
           $ref: '#/components/responses/Problem'
   /notifications/test:
@@ -1493,7 +1537,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Done'
+                $ref: '#/components/schemas/Changed'
         default:
           $ref: '#/components/responses/Problem'
   /notifications/disable:
@@ -1512,7 +1556,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Done'
+                $ref: '#/components/schemas/Changed'
         default:
           $ref: '#/components/responses/Problem'
   /modules/{module}/snapshot:
@@ -4471,6 +4515,144 @@ paths:
                 type: string
         default:
           $ref: '#/components/responses/Problem'
+  /fencing/agents:
+    get:
+      operationId: getFencingAgents
+      tags:
+      - modules
+      summary: List this node's fence agents
+      x-role: Admin
+      x-operation: fencing agents
+      x-command: safekit fencing agents
+      parameters:
+      - name: agent
+        in: query
+        description: List this agent's parameters
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/FenceAgents'
+        default:
+          $ref: '#/components/responses/Problem'
+  /fencing/secrets/{name}:
+    put:
+      operationId: putFencingSecretsByName
+      tags:
+      - modules
+      summary: Store a fence device's password on this node
+      x-role: Admin
+      x-operation: fencing secret
+      x-command: safekit fencing secret NAME -passwd PASSWORD
+      parameters:
+      - name: name
+        in: path
+        required: true
+        example: bmc-password
+        description: The file in /etc/fencing to create or replace
+        schema:
+          type: string
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                password:
+                  type: string
+                  format: password
+                  description: Prompted for by default
+                  examples:
+                  - correct horse battery
+              required:
+              - password
+              additionalProperties: false
+            example:
+              password: correct horse battery
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Done'
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/fencing/test:
+    post:
+      operationId: postModuleFencingTest
+      tags:
+      - modules
+      summary: Query the other node's fence device, without powering it off
+      x-role: Admin
+      x-operation: fencing test
+      x-command: safekit fencing test -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                content:
+                  type: string
+                  contentEncoding: base64
+                  description: The text to check instead of the edited file, at most 512 KiB
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              additionalProperties: false
+            example: {}
+          application/octet-stream: {}
+        description: If the body is the file itself, put the rest in the query.
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
   /templates:
     get:
       operationId: getTemplates
@@ -6501,6 +6683,79 @@ paths:
                 $ref: '#/components/schemas/QuarantineContents'
         default:
           $ref: '#/components/responses/Problem'
+  /modules/{module}/quarantine/restore:
+    post:
+      operationId: postModuleQuarantineRestore
+      tags:
+      - replication
+      summary: Copy the files of a quarantine to an empty directory
+      description: The files get their original owners and permissions, so only root can choose the directory.
+      x-role: Admin
+      x-operation: quarantine restore
+      x-command: safekit quarantine restore -m AM id
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                id:
+                  type: string
+                  description: The quarantine, as quarantine list shows it
+                  examples:
+                  - 20261220T031000Z-5f1c8a60b2e94d77
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              required:
+              - id
+              additionalProperties: false
+            example:
+              id: 20261220T031000Z-5f1c8a60b2e94d77
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/RestoredFiles'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
   /modules/{module}/quarantine/acknowledge:
     post:
       operationId: postModuleQuarantineAcknowledge
@@ -6946,7 +7201,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Done'
+                $ref: '#/components/schemas/Changed'
         default:
           $ref: '#/components/responses/Problem'
     get:
@@ -7008,7 +7263,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Done'
+                $ref: '#/components/schemas/Changed'
         default:
           $ref: '#/components/responses/Problem'
   /users/{name}/role:
@@ -7056,7 +7311,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Done'
+                $ref: '#/components/schemas/Changed'
         default:
           $ref: '#/components/responses/Problem'
   /users/{name}:
@@ -7083,7 +7338,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Done'
+                $ref: '#/components/schemas/Changed'
         default:
           $ref: '#/components/responses/Problem'
   /users/logout:
@@ -7117,7 +7372,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Done'
+                $ref: '#/components/schemas/Changed'
         default:
           $ref: '#/components/responses/Problem'
   /apikey/{role}/{name}:
@@ -7199,7 +7454,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Done'
+                $ref: '#/components/schemas/Changed'
         default:
           $ref: '#/components/responses/Problem'
   /apikey:
@@ -7243,7 +7498,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Done'
+                $ref: '#/components/schemas/Changed'
         default:
           $ref: '#/components/responses/Problem'
   /kill:
@@ -7497,6 +7752,8 @@ components:
           type: string
         fromClusterCa:
           type: boolean
+        pem:
+          type: string
       required:
       - subject
       - signedBy
@@ -7505,6 +7762,15 @@ components:
       - names
       - fingerprint
       - fromClusterCa
+    Changed:
+      type: object
+      properties:
+        warnings:
+          type: array
+          items:
+            type: string
+      required:
+      - warnings
     ClusterCheck:
       type: object
       properties:
@@ -8190,6 +8456,36 @@ components:
       - bitmap
       - owners
       - percent
+    FenceAgents:
+      type: object
+      properties:
+        agents:
+          type: array
+          items:
+            type: string
+        parameters:
+          type: array
+          items:
+            $ref: '#/components/schemas/FenceMetadataSetting'
+      required:
+      - agents
+      - parameters
+    FenceMetadataSetting:
+      type: object
+      properties:
+        name:
+          type: string
+        description:
+          type: string
+        required:
+          type: boolean
+        secret:
+          type: boolean
+      required:
+      - name
+      - description
+      - required
+      - secret
     FileContent:
       type: object
       properties:
@@ -8524,6 +8820,10 @@ components:
           items:
             $ref: '#/components/schemas/LayoutFarmGroup'
         witness:
+          type: boolean
+        arbiter:
+          type: string
+        fencing:
           type: boolean
       required:
       - module
@@ -8875,11 +9175,16 @@ components:
           type: array
           items:
             type: string
+        warnings:
+          type: array
+          items:
+            type: string
       required:
       - name
       - role
       - token
       - modules
+      - warnings
     NodeAddresses:
       type: object
       properties:
@@ -9384,6 +9689,17 @@ components:
       - module
       - resource
       - value
+    RestoredFiles:
+      type: object
+      properties:
+        directory:
+          type: string
+        files:
+          type: integer
+          format: int32
+      required:
+      - directory
+      - files
     ResyncEstimate:
       type: object
       properties:
@@ -9472,6 +9788,8 @@ components:
         token:
           type: string
         extendable:
+          type: boolean
+        passwordChangeable:
           type: boolean
       required:
       - user

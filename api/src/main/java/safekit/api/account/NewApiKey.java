@@ -13,7 +13,12 @@ import safekit.api.Role;
  * @param modules empty if the key is not limited to modules
  */
 public record NewApiKey(
-        String name, Role role, String token, @Nullable String expires, List<String> modules)
+        String name,
+        Role role,
+        String token,
+        @Nullable String expires,
+        List<String> modules,
+        List<String> warnings)
         implements Result {
     @Override
     public void print(Printer out) {

@@ -1,7 +1,7 @@
 package safekit.api.catalog;
 
 import java.util.List;
-import safekit.api.Done;
+import safekit.api.Changed;
 import safekit.api.Operation;
 import safekit.api.Operation.Group;
 import safekit.api.Operation.Subject;
@@ -66,8 +66,8 @@ public final class AccountOperations {
 
     public static final Parameter<String> STATE = Parameter.secret("state").required();
 
-    public static final Operation<Done> USER_ADD =
-            SUBJECT.action("user add", Role.ADMIN)
+    public static final Operation<Changed> USER_ADD =
+            SUBJECT.action("user add", Role.ADMIN, Changed.class)
                     .summary("add a user of the web service on all nodes")
                     .with(USER_NAME, ROLE_OPTION, PASSWORD)
                     .is(Trait.IMMEDIATE, Trait.THIS_NODE_ONLY)
@@ -76,8 +76,8 @@ public final class AccountOperations {
                             "add an operator, and prompt for her password")
                     .add();
 
-    public static final Operation<Done> USER_PASSWD =
-            SUBJECT.action("user passwd", Role.ADMIN)
+    public static final Operation<Changed> USER_PASSWD =
+            SUBJECT.action("user passwd", Role.ADMIN, Changed.class)
                     .summary("change the password of a web user on all nodes")
                     .description("The user's sessions end.")
                     .with(USER_NAME, PASSWORD)
@@ -85,8 +85,8 @@ public final class AccountOperations {
                     .example("safekit user passwd alice", "prompt for a new password")
                     .add();
 
-    public static final Operation<Done> USER_ROLE =
-            SUBJECT.action("user role", Role.ADMIN)
+    public static final Operation<Changed> USER_ROLE =
+            SUBJECT.action("user role", Role.ADMIN, Changed.class)
                     .summary("change the role of a web user on all nodes")
                     .description("The last Admin keeps that role.")
                     .with(USER_NAME, ROLE)
@@ -94,8 +94,8 @@ public final class AccountOperations {
                     .example("safekit user role alice Monitor", "let alice only read")
                     .add();
 
-    public static final Operation<Done> USER_REMOVE =
-            SUBJECT.action("user remove", Role.ADMIN)
+    public static final Operation<Changed> USER_REMOVE =
+            SUBJECT.action("user remove", Role.ADMIN, Changed.class)
                     .summary("remove a web user from all nodes")
                     .description("The last Admin cannot be removed.")
                     .with(USER_NAME)
@@ -103,8 +103,8 @@ public final class AccountOperations {
                     .example("safekit user remove alice", "remove alice and end her sessions")
                     .add();
 
-    public static final Operation<Done> USER_LOGOUT =
-            SUBJECT.action("user logout", Role.ADMIN)
+    public static final Operation<Changed> USER_LOGOUT =
+            SUBJECT.action("user logout", Role.ADMIN, Changed.class)
                     .summary("end the sessions of a web user on all nodes")
                     .description(
                             "This also applies to LDAP and OpenID Connect users. They can log in again unless the directory or the provider refuses them.")
@@ -134,8 +134,8 @@ public final class AccountOperations {
                             "create a key that controls one module for 90 days")
                     .add();
 
-    public static final Operation<Done> KEY_PUSH =
-            SUBJECT.action("apikey push", Role.ADMIN)
+    public static final Operation<Changed> KEY_PUSH =
+            SUBJECT.action("apikey push", Role.ADMIN, Changed.class)
                     .summary("send an API key to all nodes now")
                     .description(
                             "Nodes get new keys automatically, so this is only needed to confirm it: the command warns about each node that it cannot reach.")
@@ -150,8 +150,8 @@ public final class AccountOperations {
                     .example("safekit apikey list", "see which programs have access")
                     .add();
 
-    public static final Operation<Done> KEY_DELETE =
-            SUBJECT.action("apikey delete", Role.ADMIN)
+    public static final Operation<Changed> KEY_DELETE =
+            SUBJECT.action("apikey delete", Role.ADMIN, Changed.class)
                     .summary("delete an API key on all nodes")
                     .with(KEY_NAME)
                     .is(Trait.IMMEDIATE, Trait.THIS_NODE_ONLY)

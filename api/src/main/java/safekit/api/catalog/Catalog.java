@@ -26,6 +26,7 @@ public final class Catalog {
         add(InitOperations.SUBJECT);
         add(ModuleOperations.SUBJECT);
         add(ArbiterOperations.SUBJECT);
+        add(FencingOperations.SUBJECT);
         add(ModuleFileOperations.SUBJECT);
         add(DeliveryOperations.SUBJECT);
         add(ClusterOperations.SUBJECT);

@@ -1,6 +1,7 @@
 package safekit.api.catalog;
 
 import java.util.List;
+import safekit.api.Changed;
 import safekit.api.Done;
 import safekit.api.Operation;
 import safekit.api.Operation.Group;
@@ -147,8 +148,8 @@ public final class NotificationOperations {
                     .example("safekit notification status", "see whether a target is failing")
                     .add();
 
-    public static final Operation<Done> SET_MAIL =
-            SUBJECT.action("notification set mail", Role.ADMIN)
+    public static final Operation<Changed> SET_MAIL =
+            SUBJECT.action("notification set mail", Role.ADMIN, Changed.class)
                     .summary("add or change a mail target on all nodes")
                     .description("A new target needs --host, --from and --to. " + CHANGING)
                     .with(NAME, HOST, PORT, PROTOCOL, FROM, TO, LOGIN, PASSWORD, CA_FILE, CA)
@@ -162,8 +163,8 @@ public final class NotificationOperations {
                             "add a login, and prompt for its password")
                     .add();
 
-    public static final Operation<Done> SET_WEBHOOK =
-            SUBJECT.action("notification set webhook", Role.ADMIN)
+    public static final Operation<Changed> SET_WEBHOOK =
+            SUBJECT.action("notification set webhook", Role.ADMIN, Changed.class)
                     .summary("add or change a webhook target on all nodes")
                     .description("A new target needs --url. " + CHANGING)
                     .with(NAME, URL, FORMAT, TEMPLATE, SECRET, TOKEN, PROXY, CA_FILE, CA)
@@ -174,8 +175,8 @@ public final class NotificationOperations {
                             "post to Slack, and prompt for the URL")
                     .add();
 
-    public static final Operation<Done> SET_PROGRAM =
-            SUBJECT.action("notification set program", Role.ADMIN)
+    public static final Operation<Changed> SET_PROGRAM =
+            SUBJECT.action("notification set program", Role.ADMIN, Changed.class)
                     .summary("add or change a program target on all nodes")
                     .description(
                             "The program runs as the user safekit-notify and reads each event as JSON from standard input. "
@@ -188,8 +189,8 @@ public final class NotificationOperations {
                             "run a program for each event")
                     .add();
 
-    public static final Operation<Done> REMOVE =
-            SUBJECT.action("notification remove", Role.ADMIN)
+    public static final Operation<Changed> REMOVE =
+            SUBJECT.action("notification remove", Role.ADMIN, Changed.class)
                     .summary("remove a notification target from all nodes")
                     .with(NAME)
                     .is(Trait.IMMEDIATE, Trait.THIS_NODE_ONLY)
@@ -205,16 +206,16 @@ public final class NotificationOperations {
                     .example("safekit notification test", "try all targets")
                     .add();
 
-    public static final Operation<Done> ENABLE =
-            SUBJECT.action("notification enable", Role.ADMIN)
+    public static final Operation<Changed> ENABLE =
+            SUBJECT.action("notification enable", Role.ADMIN, Changed.class)
                     .summary("enable notifications on all nodes")
                     .description("Adding the first target does this too.")
                     .is(Trait.IMMEDIATE)
                     .example("safekit notification enable", "start safenotif, now and at boot")
                     .add();
 
-    public static final Operation<Done> DISABLE =
-            SUBJECT.action("notification disable", Role.ADMIN)
+    public static final Operation<Changed> DISABLE =
+            SUBJECT.action("notification disable", Role.ADMIN, Changed.class)
                     .summary("disable notifications on all nodes")
                     .description(
                             "The targets are kept. What happens while notifications are disabled is never sent.")

@@ -10,6 +10,7 @@ import safekit.api.Parameter;
 import safekit.api.Role;
 import safekit.api.data.QuarantineContents;
 import safekit.api.data.QuarantineList;
+import safekit.api.data.RestoredFiles;
 
 /** The operations that manage the files that a resync has replaced. */
 public final class QuarantineOperations {
@@ -27,8 +28,8 @@ public final class QuarantineOperations {
     public static final Parameter<String> DIRECTORY =
             Parameter.path("file")
                     .asWord("directory")
-                    .required()
-                    .described("a new or empty directory outside the replicated directories");
+                    .described(
+                            "a new or empty directory outside the replicated directories; by default SAFEVAR/restored/AM-id");
     public static final Parameter<String> CONFIRMED =
             Parameter.choice("confirmed", "yes")
                     .asWord()
@@ -54,11 +55,11 @@ public final class QuarantineOperations {
                             "see which files were saved")
                     .add();
 
-    public static final Operation<Done> RESTORE =
-            SUBJECT.action("quarantine restore", Role.ADMIN)
+    public static final Operation<RestoredFiles> RESTORE =
+            SUBJECT.action("quarantine restore", Role.ADMIN, RestoredFiles.class)
                     .summary("copy the files of a quarantine to an empty directory")
                     .description(
-                            "The files get their original owners and permissions, so only root can run this command.")
+                            "The files get their original owners and permissions, so only root can choose the directory.")
                     .with(MODULE, ID, DIRECTORY)
                     .example(
                             "safekit quarantine restore 20261220T031000Z-5f1c8a60b2e94d77 /root/lost -m db",

@@ -49,6 +49,8 @@ public record Layout(
      * @param replication absent if the module replicates no directory
      * @param farmLans the lans on which the nodes of a farm watch each other
      * @param witness whether a split-brain checker is configured
+     * @param arbiter the node that is configured as arbiter, if any
+     * @param fencing whether fencing is configured; absent from older versions
      */
     public record Module(
             String module,
@@ -59,7 +61,9 @@ public record Layout(
             @Nullable Replication replication,
             List<String> farmLans,
             List<FarmGroup> groups,
-            boolean witness) {
+            boolean witness,
+            @Nullable String arbiter,
+            @Nullable Boolean fencing) {
 
         public static Module of(
                 String name,
@@ -67,6 +71,7 @@ public record Layout(
                 List<String> nodes,
                 @Nullable ClusterConfig cluster) {
             var heart = config.heart();
+            var arbiter = heart == null ? null : heart.arbiter();
             var farm = config.farm();
             var vip = config.vip();
             Replication replication = Replication.of(config, cluster);
@@ -90,7 +95,9 @@ public record Layout(
                             ? List.of()
                             : farm.lans().stream().map(each -> lanName(each, cluster)).toList(),
                     vip == null ? List.of() : vip.groups().stream().map(FarmGroup::of).toList(),
-                    config.checkers().stream().anyMatch(Checker.Splitbrain.class::isInstance));
+                    config.checkers().stream().anyMatch(Checker.Splitbrain.class::isInstance),
+                    arbiter == null ? null : arbiter.node(),
+                    config.fencing() != null);
         }
     }
 

@@ -22,6 +22,7 @@ public record CertificateReport(
      * @param notBefore in ISO 8601, as is {@code notAfter}
      * @param fingerprint the SHA-256 hash, as openssl and browsers show it
      * @param fromClusterCa false if the administrator has installed the certificate
+     * @param pem the certificate itself; absent from older versions
      */
     public record Certificate(
             String subject,
@@ -30,7 +31,8 @@ public record CertificateReport(
             String notAfter,
             List<String> names,
             String fingerprint,
-            boolean fromClusterCa) {
+            boolean fromClusterCa,
+            @Nullable String pem) {
 
         private void print(String title, Printer out) {
             out.line("%s: %s".formatted(title, subject));

@@ -1,5 +1,6 @@
 package safekit.api.web;
 
+import safekit.api.Changed;
 import safekit.api.Done;
 import safekit.api.Operation;
 import safekit.api.Operation.Group;
@@ -9,13 +10,16 @@ import safekit.api.Role;
 
 /**
  * The requests that exist only on the socket of safewebserver, and so are not in the catalog. Only
- * {@link #ME} needs a credential.
+ * {@link #ME} and {@link #CHANGE_PASSWORD} need a credential.
  */
 public final class GatewayOperations {
     public static final Subject SUBJECT = new Subject(Group.CLUSTER);
 
     public static final Parameter<String> NAME = Parameter.text("name").required();
     public static final Parameter<String> PASSWORD = Parameter.secret("password").required();
+
+    public static final Parameter<String> CURRENT_PASSWORD =
+            Parameter.secret("current").required().described("the password that is being replaced");
 
     /** The URL to which the OpenID provider sends the browser back, ending in {@code /openid}. */
     public static final Parameter<String> REDIRECT = Parameter.text("redirect").required();
@@ -50,7 +54,19 @@ public final class GatewayOperations {
 
     /** Does not count as activity, so polling it keeps no session alive. */
     public static final Operation<SessionInfo> ME =
-            SUBJECT.query("web me", Role.MONITOR, SessionInfo.class).add();
+            SUBJECT.query("web me", Role.MONITOR, SessionInfo.class)
+                    .summary("show the caller's name and role")
+                    .add();
+
+    public static final Operation<Changed> CHANGE_PASSWORD =
+            SUBJECT.action("web password", Role.MONITOR, Changed.class)
+                    .summary("change the caller's own password on all nodes")
+                    .description(
+                            "The user's sessions end. A wrong current password counts as a failed login.")
+                    .with(CURRENT_PASSWORD, PASSWORD)
+                    .in(Group.WEB)
+                    .is(Operation.Trait.IMMEDIATE, Operation.Trait.THIS_NODE_ONLY)
+                    .add();
 
     public static final Operation<OpenIdRedirect> OPENID_BEGIN =
             SUBJECT.query("web openid begin", Role.MONITOR, OpenIdRedirect.class)

@@ -11,16 +11,18 @@ import safekit.api.Role;
  * @param expires when the session ends if it stays idle, in ISO 8601; null without a session
  * @param token the value of the session cookie; only in the answer to a login
  * @param extendable whether activity postpones {@code expires}; null without a session
+ * @param passwordChangeable whether SafeKit stores the user's password; null without a session
  */
 public record SessionInfo(
         String user,
         Role role,
         @Nullable String expires,
         @Nullable String token,
-        @Nullable Boolean extendable)
+        @Nullable Boolean extendable,
+        @Nullable Boolean passwordChangeable)
         implements Result {
     public SessionInfo(String user, Role role, @Nullable String expires, @Nullable String token) {
-        this(user, role, expires, token, null);
+        this(user, role, expires, token, null, null);
     }
 
     @Override

@@ -104,7 +104,7 @@ record AccessTable(ApiContract contract, String module, String ownAddress) {
     /** Unless an action is known to be harmless, it gets no node on which it could run. */
     private static boolean needsAbsentNode(Endpoint endpoint) {
         return !endpoint.method().equals("GET")
-                && !endpoint.path().matches("/(modules|users|apikey)\\b.*")
+                && !endpoint.path().matches("/(me|modules|users|apikey)\\b.*")
                 && !endpoint.path().matches(TARGETS)
                 && !json(endpoint).at("/schema/properties").has("nodes")
                 && !RUN_HERE.contains(endpoint.operation());
@@ -117,6 +117,8 @@ record AccessTable(ApiContract contract, String module, String ownAddress) {
         }
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         json.path("example").properties().forEach(each -> body.set(each.getKey(), each.getValue()));
+        // A wrong current password would count as a failed login.
+        body.remove("current");
         Map.of("module", ABSENT, "name", ABSENT, "address", ownAddress)
                 .forEach(
                         (name, value) -> {

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import safekit.core.config.module.network.FenceMetadata;
 import safekit.core.config.module.network.Fencing;
 import safekit.core.support.AgentOutput;
@@ -35,6 +36,22 @@ public record FenceAgent(Path program) {
     private static final int STATUS_OFF = 2;
 
     private record Result(int code, String output) {}
+
+    /** The sorted names of the installed agents. */
+    public static List<String> installed() throws IOException {
+        var names = new TreeSet<String>();
+        for (Path directory :
+                DIRECTORIES.stream().map(Path::of).filter(Files::isDirectory).toList()) {
+            try (var programs = Files.newDirectoryStream(directory, "fence_*")) {
+                for (Path program : programs) {
+                    if (Files.isExecutable(program)) {
+                        names.add(program.getFileName().toString());
+                    }
+                }
+            }
+        }
+        return List.copyOf(names);
+    }
 
     /** Fails if the agent is not installed. */
     public static FenceAgent find(String name) throws IOException {

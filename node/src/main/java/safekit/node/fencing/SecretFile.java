@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import safekit.node.disk.DurableFile;
 
 /** A file that contains the value of one parameter of a fence agent. */
 public final class SecretFile {
@@ -23,6 +24,17 @@ public final class SecretFile {
         try (InputStream in = Files.newInputStream(file)) {
             content = in.readNBytes(MAX_BYTES + 1);
         }
+        return value(file, content);
+    }
+
+    /** Creates or replaces the file, unless {@link #read} would refuse the value. */
+    public static void write(Path file, String value) throws IOException {
+        byte[] content = value(file, value.getBytes(UTF_8)).getBytes(UTF_8);
+        Files.createDirectories(file.getParent());
+        DurableFile.writePrivately(file, content);
+    }
+
+    private static String value(Path file, byte[] content) throws IOException {
         String value = new String(content, UTF_8).strip();
         // An agent would take a second line for another parameter.
         if (value.lines().count() != 1 || content.length > MAX_BYTES) {

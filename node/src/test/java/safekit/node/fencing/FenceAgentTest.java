@@ -35,6 +35,18 @@ class FenceAgentTest {
     }
 
     @Test
+    void a_stored_secret_is_private_and_survives_an_invalid_replacement(@TempDir Path etc)
+            throws IOException {
+        Path file = etc.resolve("fencing/password");
+        SecretFile.write(file, "first");
+        assertThatThrownBy(() -> SecretFile.write(file, "two\nlines"))
+                .hasMessageContaining("exactly one line");
+        assertThat(SecretFile.read(file)).isEqualTo("first");
+        assertThat(Files.getPosixFilePermissions(file))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    }
+
+    @Test
     void parameters_arrive_on_standard_input_and_not_as_arguments() throws Exception {
         assertThat(agent("echo $#; cat").run("off", parameters("s3 cret\n"), TIMEOUT))
                 .isEqualTo("0\nip=bmc\ncode=s3 cret\naction=off\n");

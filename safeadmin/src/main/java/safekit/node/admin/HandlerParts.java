@@ -29,6 +29,7 @@ import safekit.node.admin.handler.data.FarmHandlers;
 import safekit.node.admin.handler.data.ModuleDataHandlers;
 import safekit.node.admin.handler.data.QuarantineHandlers;
 import safekit.node.admin.handler.draft.ClusterDraftHandlers;
+import safekit.node.admin.handler.draft.FencingHandlers;
 import safekit.node.admin.handler.draft.ModuleDraftHandlers;
 import safekit.node.admin.handler.monitoring.AcknowledgeHandlers;
 import safekit.node.admin.handler.monitoring.LayoutHandlers;
@@ -207,6 +208,7 @@ record HandlerParts(
                 .register(handlers);
         new ClusterDraftHandlers(services, query).register(handlers);
         new ModuleDraftHandlers(services, states, query).register(handlers);
+        new FencingHandlers(services).register(handlers);
         new TopologyHandlers(topology, cluster, listener).register(handlers);
         new InitHandlers(creation, new LocalChecks(home, modules), modules).register(handlers);
     }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,15 @@ class QuarantineCommandsTest {
     @AfterEach
     void close() throws IOException {
         node.close();
+    }
+
+    @Test
+    void without_a_directory_files_are_restored_where_only_root_can_read_them() throws IOException {
+        Path parent = node.home.var().resolve("restored");
+        assertThat(node.run("quarantine restore", MODULE, "id=" + ID).out())
+                .contains(parent + "/mirror-" + ID);
+        assertThat(Files.getPosixFilePermissions(parent))
+                .isEqualTo(PosixFilePermissions.fromString("rwx------"));
     }
 
     @Test

@@ -143,7 +143,8 @@ public final class Logins {
                             session.role(),
                             session.expires(),
                             null,
-                            session.extendable());
+                            session.extendable(),
+                            session.passwordChangeable());
             exchange.send(200, Exchange.JSON, Json.write(shown));
         }
     }

@@ -14,6 +14,7 @@ final class Examples {
                     Map.entry("user name", "alice"),
                     Map.entry("apikey name", "prometheus"),
                     Map.entry("notification name", "ops"),
+                    Map.entry("fencing name", "bmc-password"),
                     Map.entry("name", "nginx"),
                     Map.entry("resource", "custom.queue"),
                     Map.entry("value", "up"),

@@ -85,17 +85,16 @@ public final class OpenApi {
 
     private Map<String, Object> operation(Route route) {
         Operation<?> operation = route.operation();
-        boolean me = operation.equals(GatewayOperations.ME);
+        boolean isCommand = !GatewayOperations.SUBJECT.operations().contains(operation);
         var result = object("operationId", operationId(route));
         result.put("tags", List.of(tag(operation.group())));
-        result.put(
-                "summary", sentence(me ? "show the caller's name and role" : operation.summary()));
+        result.put("summary", sentence(operation.summary()));
         if (!operation.description().isEmpty()) {
             result.put("description", operation.description());
         }
         result.put("x-role", operation.role().title());
         result.put("x-operation", operation.name());
-        result.put("x-command", me ? "" : command(route));
+        result.put("x-command", isCommand ? command(route) : "");
         List<Object> parameters = parameters(route);
         if (!parameters.isEmpty()) {
             result.put("parameters", parameters);

@@ -23,6 +23,7 @@ public final class Routes {
     private static final String TABLE =
             """
             GET    /me                                    | web me
+            PUT    /me/password                           | web password
             GET    /cluster                               | cluster state
             GET    /cluster/config                        | cluster file read
             PUT    /cluster/config                        | cluster file write
@@ -65,6 +66,7 @@ public final class Routes {
             DELETE /modules/{module}/key                  | module delkey
             PUT    /modules/{module}/arbiter              | arbiter add
             DELETE /modules/{module}/arbiter              | arbiter remove
+            PUT    /fencing/secrets/{name}                | fencing secret
             POST   /modules/{module}/actions/start-all    | module start
             POST   /modules/{module}/actions/stop-all     | module stop
             GET    /modules/{module}/resources            | state | verbose=on
@@ -139,7 +141,9 @@ public final class Routes {
     }
 
     private static List<Route> build() {
-        var operations = new ArrayList<Operation<?>>(List.of(GatewayOperations.ME));
+        var operations =
+                new ArrayList<Operation<?>>(
+                        List.of(GatewayOperations.ME, GatewayOperations.CHANGE_PASSWORD));
         operations.addAll(Catalog.all().stream().filter(Routes::isAvailable).toList());
         List<List<String>> table = table();
         var routes = new ArrayList<Route>();

@@ -55,6 +55,22 @@ class FenceMetadataTest {
         return "<param name='%s' value='%s'/>".formatted(name, value);
     }
 
+    @Test
+    void the_settings_mark_secrets_and_omit_reserved_and_deprecated_names() {
+        String xml =
+                """
+                <resource-agent><parameters>
+                  <parameter name="action" required="1"/><parameter name="ipaddr" deprecated="1"/>
+                  <parameter name="ip" required="1"><shortdesc>Address</shortdesc></parameter>
+                  <parameter name="password"/>
+                </parameters></resource-agent>
+                """;
+        assertThat(requireNonNull(FenceMetadata.parse(xml)).settings())
+                .containsExactly(
+                        new FenceMetadata.Setting("ip", "Address", true, false),
+                        new FenceMetadata.Setting("password", "", false, true));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "delay, 0, 316",

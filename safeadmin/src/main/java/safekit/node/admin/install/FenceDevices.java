@@ -15,10 +15,10 @@ import safekit.node.fencing.SecretFile;
  * Checks that this node can run the fence agent of its peer. The device is not contacted, and this
  * node's own device is left to the peer, which has the agent and the secrets for it.
  */
-final class FenceDevices {
+public final class FenceDevices {
     private FenceDevices() {}
 
-    static List<Finding> check(String file, Fencing fencing, String ownNode)
+    public static List<Finding> check(String file, Fencing fencing, String ownNode)
             throws InterruptedIOException {
         Findings findings = new Findings(file);
         if (fencing.device(ownNode) == null) {

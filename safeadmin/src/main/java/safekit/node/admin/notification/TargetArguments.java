@@ -139,7 +139,7 @@ record TargetArguments(Call call, @Nullable Target old, ClusterTargets secrets) 
             throw new InvalidTarget("the login needs a password: add --password - to type it");
         }
         if (protocol.equals(Mail.PLAIN)) {
-            call.warn("Warning: with the protocol smtp, the password is sent unencrypted.");
+            call.warnWithLabel("with the protocol smtp, the password is sent unencrypted.");
         }
         return mail.withLogin(user, password);
     }

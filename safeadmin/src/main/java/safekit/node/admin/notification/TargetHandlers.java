@@ -22,12 +22,12 @@ import safekit.node.home.Home;
 record TargetHandlers(Home home, ClusterTargets targets, SenderService service, AllNodes nodes) {
 
     void register(Handlers handlers) {
-        handlers.addAction(NotificationOperations.SET_MAIL, call -> set(call, "mail"));
-        handlers.addAction(NotificationOperations.SET_WEBHOOK, call -> set(call, "webhook"));
-        handlers.addAction(NotificationOperations.SET_PROGRAM, call -> set(call, "program"));
-        handlers.addAction(NotificationOperations.REMOVE, this::remove);
-        handlers.addAction(NotificationOperations.ENABLE, this::enable);
-        handlers.addAction(NotificationOperations.DISABLE, this::disable);
+        handlers.addChange(NotificationOperations.SET_MAIL, call -> set(call, "mail"));
+        handlers.addChange(NotificationOperations.SET_WEBHOOK, call -> set(call, "webhook"));
+        handlers.addChange(NotificationOperations.SET_PROGRAM, call -> set(call, "program"));
+        handlers.addChange(NotificationOperations.REMOVE, this::remove);
+        handlers.addChange(NotificationOperations.ENABLE, this::enable);
+        handlers.addChange(NotificationOperations.DISABLE, this::disable);
     }
 
     private synchronized void set(Call call, String type) throws IOException, CommandFailed {
@@ -52,8 +52,8 @@ record TargetHandlers(Home home, ClusterTargets targets, SenderService service, 
         }
         for (String module : target.selection().modules()) {
             if (!new Modules(home).isInstalled(Modules.valid(module))) {
-                call.warn(
-                        "Warning: the module %s is not installed on this node.".formatted(module));
+                call.warnWithLabel(
+                        "the module %s is not installed on this node.".formatted(module));
             }
         }
         targets.put(target);
@@ -70,7 +70,7 @@ record TargetHandlers(Home home, ClusterTargets targets, SenderService service, 
                 "The target %s is %s. To test it: safekit notification test %s"
                         .formatted(name, old == null ? "added" : "changed", name));
         if (!targets.isEnabled()) {
-            call.warn("Notifications are disabled. To enable them: safekit notification enable");
+            call.hint("Notifications are disabled. To enable them: safekit notification enable");
         }
     }
 
@@ -109,8 +109,8 @@ record TargetHandlers(Home home, ClusterTargets targets, SenderService service, 
         targets.enable();
         for (NotificationStatus node : distribute(call)) {
             if (node.enabled() && node.targets().isEmpty()) {
-                call.warn(
-                        "Warning: %s has no target. To add one, see: safekit help notification"
+                call.warnWithLabel(
+                        "%s has no target. To add one, see: safekit help notification"
                                 .formatted(node.nodes().getFirst().node()));
             }
         }
@@ -135,11 +135,11 @@ record TargetHandlers(Home home, ClusterTargets targets, SenderService service, 
             String error = node.error() == null ? unreached.get(node.node()) : node.error();
             if (node.state() == NotificationStatus.State.UNKNOWN
                     || unreached.containsKey(node.node())) {
-                call.warn(
-                        "Warning: %s has not applied the change: %s. The node will apply the change as soon as it can; check with: safekit notification status"
+                call.warnWithLabel(
+                        "%s has not applied the change: %s. The node will apply the change as soon as it can; check with: safekit notification status"
                                 .formatted(node.node(), error));
             } else if (error != null) {
-                call.warn("Warning: on %s: %s".formatted(node.node(), error));
+                call.warnWithLabel("on %s: %s".formatted(node.node(), error));
             }
         }
         return all;

@@ -1,7 +1,10 @@
 package safekit.node.admin.operation;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Arguments;
 import safekit.api.Caller;
@@ -21,6 +24,7 @@ public final class Call implements Reporter {
     private final String directory;
     private final Map<String, String> environment;
     private final Reporter reporter;
+    private final Queue<String> warnings = new ConcurrentLinkedQueue<>();
     private volatile Handler.@Nullable Action followUp;
 
     /**
@@ -152,7 +156,29 @@ public final class Call implements Reporter {
 
     @Override
     public void warn(String text) {
+        warn("", text);
+    }
+
+    private void warn(String label, String text) {
+        if (operation().is(Operation.Trait.IMMEDIATE)) {
+            warnings.add(text);
+        }
+        reporter.warn(label + text);
+    }
+
+    /** Prints "Warning:" before the text. {@link #warnings} has only the text. */
+    public void warnWithLabel(String text) {
+        warn("Warning: ", text);
+    }
+
+    /** Prints advice for the command line, which is not among the {@link #warnings}. */
+    public void hint(String text) {
         reporter.warn(text);
+    }
+
+    /** The warnings so far of an immediate action, which has no job to store them. */
+    public List<String> warnings() {
+        return List.copyOf(warnings);
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import safekit.api.Arguments;
+import safekit.api.Changed;
 import safekit.api.CommandFailed;
 import safekit.api.Done;
 import safekit.api.Operation;
@@ -38,6 +39,15 @@ public final class Handlers {
                 call -> {
                     handler.run(call);
                     return new Done();
+                });
+    }
+
+    public void addChange(Operation<Changed> operation, Handler.Action handler) {
+        add(
+                operation,
+                call -> {
+                    handler.run(call);
+                    return new Changed(call.warnings());
                 });
     }
 

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.Findings;
@@ -33,6 +34,13 @@ public final class FenceMetadata {
     private final Map<String, XmlElement> parameters;
     private final Map<String, XmlElement> actions;
 
+    /**
+     * A parameter that a {@code <device>} can set.
+     *
+     * @param secret whether its value must come from a file
+     */
+    public record Setting(String name, String description, boolean required, boolean secret) {}
+
     private FenceMetadata(XmlElement agent) {
         parameters = byName(agent, "parameters");
         actions = byName(agent, "actions");
@@ -59,6 +67,31 @@ public final class FenceMetadata {
     private static String attribute(XmlElement element, String name) {
         XmlAttribute attribute = element.attribute(name);
         return attribute == null ? "" : attribute.value();
+    }
+
+    /** The parameters that are neither deprecated nor reserved for SafeKit. */
+    public List<Setting> settings() {
+        return parameters.values().stream()
+                .filter(each -> !attribute(each, "deprecated").equals("1"))
+                .map(FenceMetadata::setting)
+                .filter(each -> !FencingXml.RESERVED.contains(each.name()))
+                .toList();
+    }
+
+    private static Setting setting(XmlElement parameter) {
+        String name = attribute(parameter, "name");
+        String description =
+                parameter.children().stream()
+                        .filter(child -> child.name().equals("shortdesc"))
+                        .flatMap(child -> child.texts().stream())
+                        .map(each -> each.text())
+                        .collect(Collectors.joining())
+                        .strip();
+        return new Setting(
+                name,
+                description,
+                isRequired(parameter),
+                FencingXml.SECRET.matcher(name).matches());
     }
 
     /** Whether the agent has this action. */

@@ -18,13 +18,13 @@ final class FencingXml {
     private static final Pattern AGENT = Pattern.compile("fence_[a-z0-9_]+");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]+");
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\u2028\\u2029]");
-    private static final Pattern SECRET =
+    static final Pattern SECRET =
             Pattern.compile(
                     "(?i).*(passw|secret|token|api.?key|community|hexadecimal.kg).*"
                             + "(?<!script|file|path)");
 
     /** With one of these, an agent can report success without having powered anything off. */
-    private static final Set<String> RESERVED = Set.of("action", "option", "help", "version");
+    static final Set<String> RESERVED = Set.of("action", "option", "help", "version");
 
     private FencingXml() {}
 

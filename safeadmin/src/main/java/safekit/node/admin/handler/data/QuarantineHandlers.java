@@ -3,6 +3,7 @@ package safekit.node.admin.handler.data;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,7 @@ import safekit.api.Problem.Code;
 import safekit.api.catalog.QuarantineOperations;
 import safekit.api.data.QuarantineContents;
 import safekit.api.data.QuarantineList;
+import safekit.api.data.RestoredFiles;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.problem.Problem;
@@ -40,7 +42,7 @@ public record QuarantineHandlers(Home home, Modules modules, Supervisor supervis
     public void register(Handlers handlers) {
         handlers.add(QuarantineOperations.LIST, this::list);
         handlers.add(QuarantineOperations.SHOW, this::show);
-        handlers.addAction(QuarantineOperations.RESTORE, this::restore);
+        handlers.add(QuarantineOperations.RESTORE, this::restore);
         handlers.addAction(QuarantineOperations.ACKNOWLEDGE, this::acknowledge);
         handlers.addAction(QuarantineOperations.PURGE, this::purge);
     }
@@ -149,19 +151,42 @@ public record QuarantineHandlers(Home home, Modules modules, Supervisor supervis
 
     /**
      * Writes the files with their owners and permissions into an empty directory. So only root may
-     * do it.
+     * choose that directory.
      */
-    private void restore(Call call) throws IOException, CommandFailed {
-        if (!call.caller().isRoot()) {
+    private RestoredFiles restore(Call call) throws IOException, CommandFailed {
+        boolean isChosen = call.has(QuarantineOperations.DIRECTORY);
+        if (isChosen && !call.caller().isRoot()) {
             throw new CommandFailed(Code.FORBIDDEN, "restore gives files their owners")
                     .because("only root may do that");
         }
         Quarantines all = of(call);
         String id = existingId(all, call);
-        Path real = emptyDirectory(call.path(QuarantineOperations.DIRECTORY));
+        Path real =
+                emptyDirectory(
+                        isChosen
+                                ? call.path(QuarantineOperations.DIRECTORY)
+                                : defaultDirectory(call.module(), id, all.read(id).bytes()));
         refuseReplicated(real);
         int files = new Restorer(all, id, real, call::step).restore();
         call.step("restored %d files of %s below %s".formatted(files, id, real));
+        return new RestoredFiles(real.toString(), files);
+    }
+
+    /** Only root can reach it. A copy must not fill SAFEVAR, which running modules write to. */
+    private Path defaultDirectory(String module, String id, long bytes)
+            throws IOException, CommandFailed {
+        Path parent = Files.createDirectories(home.var().resolve("restored"));
+        Files.setPosixFilePermissions(parent, PosixFilePermissions.fromString("rwx------"));
+        if (bytes > Files.getFileStore(parent).getUsableSpace() / 2) {
+            throw new CommandFailed(
+                            Code.TOO_LARGE,
+                            "the quarantine %s is too large for %s".formatted(id, parent))
+                    .because("it would take more than half of the free space")
+                    .advise(
+                            "as root, choose another file system with %s",
+                            "safekit quarantine restore %s DIRECTORY -m %s".formatted(id, module));
+        }
+        return parent.resolve(module + "-" + id);
     }
 
     /** Makes sure that the directory exists and is empty. Returns its real path. */

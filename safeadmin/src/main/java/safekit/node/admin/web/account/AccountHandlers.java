@@ -48,16 +48,16 @@ public final class AccountHandlers {
     }
 
     public void register(Handlers handlers) {
-        handlers.addAction(AccountOperations.USER_ADD, this::add);
-        handlers.addAction(AccountOperations.USER_PASSWD, this::changePassword);
-        handlers.addAction(AccountOperations.USER_ROLE, this::changeRole);
-        handlers.addAction(AccountOperations.USER_REMOVE, this::remove);
-        handlers.addAction(AccountOperations.USER_LOGOUT, this::logOut);
+        handlers.addChange(AccountOperations.USER_ADD, this::add);
+        handlers.addChange(AccountOperations.USER_PASSWD, this::changePassword);
+        handlers.addChange(AccountOperations.USER_ROLE, this::changeRole);
+        handlers.addChange(AccountOperations.USER_REMOVE, this::remove);
+        handlers.addChange(AccountOperations.USER_LOGOUT, this::logOut);
         handlers.add(AccountOperations.USER_LIST, _ -> listUsers());
         handlers.add(AccountOperations.KEY_CREATE, this::createKey);
-        handlers.addAction(AccountOperations.KEY_PUSH, this::pushKey);
+        handlers.addChange(AccountOperations.KEY_PUSH, this::pushKey);
         handlers.add(AccountOperations.KEY_LIST, _ -> listKeys());
-        handlers.addAction(AccountOperations.KEY_DELETE, this::deleteKey);
+        handlers.addChange(AccountOperations.KEY_DELETE, this::deleteKey);
     }
 
     private void add(Call call) throws IOException, CommandFailed {
@@ -194,7 +194,8 @@ public final class AccountHandlers {
         String token = accounts.change(() -> accounts.keys().create(name, role, limits));
         entries.distribute(call);
         warnOfOutdatedNodes(call, limits);
-        return new NewApiKey(name, role, token, expiryText(limits), limits.modules());
+        return new NewApiKey(
+                name, role, token, expiryText(limits), limits.modules(), call.warnings());
     }
 
     private static @Nullable Instant expiry(Call call) throws CommandFailed {

@@ -176,6 +176,7 @@ final class CertificateCheck {
                 facts.notAfter().toString(),
                 facts.names(),
                 X509.fingerprint(X509.der(certificate)),
-                facts.isFromClusterCa());
+                facts.isFromClusterCa(),
+                X509.pem(List.of(certificate)));
     }
 }

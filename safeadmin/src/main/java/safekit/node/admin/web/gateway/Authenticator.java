@@ -44,7 +44,7 @@ record Authenticator(AccountCache cache, Sessions sessions, GatewayLog log) {
                     config.has("httpadmin")
                             ? Role.ADMIN
                             : config.has("httpcontrol") ? Role.CONTROL : Role.MONITOR;
-            return new Identity("anonymous", role, KeyLimits.NONE, null);
+            return new Identity("anonymous", role, KeyLimits.NONE, null, false);
         }
         String token = exchange.envelope(Envelope.SESSION);
         if (token == null) {
@@ -60,7 +60,11 @@ record Authenticator(AccountCache cache, Sessions sessions, GatewayLog log) {
                     .advise("log in again");
         }
         return new Identity(
-                account.user(), account.role(), KeyLimits.NONE, sessions.timeout(session, config));
+                account.user(),
+                account.role(),
+                KeyLimits.NONE,
+                sessions.timeout(session, config),
+                config.authentication() == Authentication.FILE);
     }
 
     private Identity ofApiKey(@Nullable Account account, Exchange exchange) throws CommandFailed {
@@ -79,6 +83,7 @@ record Authenticator(AccountCache cache, Sessions sessions, GatewayLog log) {
                             "remove it with %s, and create a new one",
                             "safekit apikey delete " + account.user());
         }
-        return new Identity(KEY_PREFIX + account.user(), account.role(), account.limits(), null);
+        return new Identity(
+                KEY_PREFIX + account.user(), account.role(), account.limits(), null, false);
     }
 }

@@ -14,6 +14,8 @@ import safekit.api.Common;
 import safekit.api.Operation;
 import safekit.api.Operation.Trait;
 import safekit.api.Problem.Code;
+import safekit.api.Role;
+import safekit.api.catalog.AccountOperations;
 import safekit.api.catalog.Catalog;
 import safekit.api.catalog.EventOperations;
 import safekit.api.web.DataLoss;
@@ -67,6 +69,25 @@ record ClientRequests(
             }
             throw refused;
         }
+    }
+
+    /** Runs {@code user passwd} for a user of any role who has confirmed the current password. */
+    int setOwnPassword(Exchange exchange, Identity identity, String password)
+            throws CommandFailed, InterruptedException {
+        Arguments<?> change =
+                AccountOperations.USER_PASSWD
+                        .arguments()
+                        .with(AccountOperations.USER_NAME, identity.user())
+                        .with(AccountOperations.PASSWORD, password)
+                        .with(Common.OUTPUT, "json");
+        var caller =
+                new Caller(
+                        identity.caller(exchange.address()).user(), Role.ADMIN, Caller.Origin.WEB);
+        return run(
+                exchange,
+                identity,
+                caller,
+                change.with(Common.COMMAND_LINE, WebArguments.commandLine(change)));
     }
 
     private Arguments<?> parse(Exchange exchange) throws CommandFailed {

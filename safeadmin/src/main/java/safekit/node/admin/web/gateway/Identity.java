@@ -15,8 +15,10 @@ import safekit.core.web.SessionStamps;
  *
  * @param user for an API key, {@code key:NAME}
  * @param timeout null without a session
+ * @param hasPassword whether the client has logged in with a password from user.conf
  */
-record Identity(String user, Role role, KeyLimits limits, @Nullable Timeout timeout) {
+record Identity(
+        String user, Role role, KeyLimits limits, @Nullable Timeout timeout, boolean hasPassword) {
     /**
      * @param idle the time until the session ends if it stays idle
      * @param lifetime the time until it ends even if it is active; null if there is no such limit
@@ -43,6 +45,7 @@ record Identity(String user, Role role, KeyLimits limits, @Nullable Timeout time
             return new SessionInfo(user, role, null, token);
         }
         Instant expires = Instant.now().plus(timeout.remaining()).truncatedTo(ChronoUnit.SECONDS);
-        return new SessionInfo(user, role, expires.toString(), token, !timeout.isFinal());
+        return new SessionInfo(
+                user, role, expires.toString(), token, !timeout.isFinal(), hasPassword);
     }
 }

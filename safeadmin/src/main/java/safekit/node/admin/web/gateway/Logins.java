@@ -90,6 +90,38 @@ final class Logins {
         }
     }
 
+    /** Fails unless this is the user's password. Guesses are throttled together with logins. */
+    void confirmPassword(Exchange exchange, Identity identity, String password)
+            throws IOException, CommandFailed, InterruptedException {
+        String user = identity.user();
+        if (!identity.hasPassword()) {
+            throw new CommandFailed(Code.CONFLICT, "SafeKit stores no password for " + user)
+                    .advise(
+                            "change the password of an LDAP or OpenID Connect user at its provider");
+        }
+        String description =
+                "password change of '%s' from %s"
+                        .formatted(WebArguments.printable(user), exchange.address());
+        var attempt = new Attempt(user, exchange.network(), description);
+        requireAllowed(attempt, false);
+        try (var _ = admission.enter(HASHES)) {
+            requireAllowed(attempt, true);
+            if (password.length() > MAX_PASSWORD_LENGTH
+                    || check(authenticator.config(), attempt, password) == null) {
+                // UNAUTHENTICATED would tell the client that its session has ended.
+                throw reported(
+                        description,
+                        new CommandFailed(Code.FORBIDDEN, "the current password is wrong")
+                                .advise(
+                                        "try again, or ask an Admin to run %s",
+                                        "safekit user passwd " + user));
+            }
+            synchronized (throttle) {
+                throttle.succeed(user, attempt.network());
+            }
+        }
+    }
+
     private @Nullable Account check(WebConfig config, Attempt attempt, String password)
             throws IOException, CommandFailed {
         try {
@@ -165,7 +197,13 @@ final class Logins {
                                 exchange.address(),
                                 account.role().title()));
         var timeout = new Identity.Timeout(config.sessionMaxAge(), config.sessionMaxLifetime());
-        return new Identity(account.user(), account.role(), account.limits(), timeout).info(token);
+        return new Identity(
+                        account.user(),
+                        account.role(),
+                        account.limits(),
+                        timeout,
+                        config.authentication() == Authentication.FILE)
+                .info(token);
     }
 
     Done logout(Exchange exchange) {

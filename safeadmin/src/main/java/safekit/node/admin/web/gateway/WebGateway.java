@@ -107,6 +107,9 @@ public final class WebGateway implements AutoCloseable {
         if (operation.equals(GatewayOperations.ME)) {
             return exchange.reply(identify(exchange, false).info(null));
         }
+        if (operation.equals(GatewayOperations.CHANGE_PASSWORD)) {
+            return changePassword(exchange);
+        }
         // Strangers must not be able to keep the service from its settings, or a user from leaving.
         if (operation.kind() == Operation.Kind.STREAM
                 || operation.equals(GatewayOperations.LOGOUT)) {
@@ -127,6 +130,19 @@ public final class WebGateway implements AutoCloseable {
         } catch (CommandFailed failed) {
             throw authenticator.log().forStrangers(failed);
         }
+    }
+
+    private int changePassword(Exchange exchange)
+            throws IOException, CommandFailed, InterruptedException {
+        Identity identity = identify(exchange, true);
+        Arguments<?> arguments =
+                WebArguments.parse(
+                        GatewayOperations.CHANGE_PASSWORD, exchange.request().arguments());
+        arguments.validate();
+        logins.confirmPassword(
+                exchange, identity, arguments.get(GatewayOperations.CURRENT_PASSWORD));
+        return clients.setOwnPassword(
+                exchange, identity, arguments.get(GatewayOperations.PASSWORD));
     }
 
     private Result loginStep(Exchange exchange, Arguments<?> arguments)

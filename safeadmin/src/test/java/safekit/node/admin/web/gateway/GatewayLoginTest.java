@@ -82,6 +82,24 @@ class GatewayLoginTest {
     }
 
     @Test
+    void a_monitor_changes_only_the_own_password_and_needs_the_current_one() throws Exception {
+        WebClient mona = node.user("mona", Role.MONITOR);
+        String current = "current=" + PASSWORD;
+        String next = "password=another password";
+        assertThat(stranger.code("web password", current, next)).isEqualTo("UNAUTHENTICATED");
+        assertThat(node.key("mona", Role.ADMIN).code("web password", current, next))
+                .isEqualTo("CONFLICT");
+        assertThat(mona.code("web password", current, next, "name=admin"))
+                .isEqualTo("INVALID_ARGUMENT");
+        assertThat(mona.code("web password", "current=mistyped", next)).isEqualTo("FORBIDDEN");
+
+        assertThat(mona.ask("web password", current, next).out()).contains("\"warnings\":[]");
+        assertThat(mona.code("web me")).isEqualTo("UNAUTHENTICATED");
+        assertThat(stranger.login("mona", "another password").ask("web me").member("role"))
+                .isEqualTo("MONITOR");
+    }
+
+    @Test
     void background_requests_do_not_keep_a_session_alive() throws Exception {
         node.accounts.setPassword("admin", PASSWORD, Role.ADMIN);
         Path conf =
