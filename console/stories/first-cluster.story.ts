@@ -10,6 +10,9 @@ test('two fresh nodes become a cluster that runs a mirror', { tag: '@quick' }, a
   await node1.write(`${lab.replicated}/first.txt`, 'written before the cluster');
   await openConsole(page, node1, '/');
   await nodeField(page, 1, 2, 'address').fill(node2.address());
+  page.once('dialog', (leave) => void leave.accept());
+  await page.reload();
+  await expect(nodeField(page, 1, 2, 'address')).toHaveValue(node2.address());
   await invite(page, node2);
   await expect(nodeField(page, 1, 2, 'name')).toHaveValue('node2');
   await page.getByRole('button', { name: 'Next' }).click();

@@ -199,8 +199,14 @@ test('a split brain leaves a quarantine to inspect, acknowledge and purge', asyn
   await openConsole(page, node1, `${NOTES}/quarantine`);
   await quarantine.getByRole('button', { name: 'Show the files' }).click();
   await expect(quarantine).toContainText('<i>order.txt');
-  await review(page, 'module-quarantine');
   const dialog = page.getByRole('dialog');
+  await quarantine.getByRole('button', { name: 'Restore the files on node2' }).click();
+  await dialog.getByRole('button', { name: 'Restore the files on node2' }).click();
+  await expect(quarantine.getByRole('alert')).toContainText('/restored/notes-');
+  expect(await node2.sh(`cat $SAFEVAR/restored/*${lab.replicated}/*order.txt`)).toBe(
+    'only on node2',
+  );
+  await review(page, 'module-quarantine');
   await quarantine.getByRole('button', { name: 'Acknowledge on node2' }).click();
   await review(page, 'module-quarantine-acknowledge');
   await dialog.getByRole('button', { name: 'Acknowledge on node2' }).click();

@@ -1,14 +1,14 @@
 import type { Page } from '@playwright/test';
 import { expect, openConsole, openLab, review, test, TRANSITION } from './support';
-import { confirm, shows, verdictIs } from './support/monitoring';
+import { DEVICE, DEVICE_PASSWORD, POWER, startFenceDevice } from './support/fenceDevice';
+import { choose, confirm, shows, verdictIs } from './support/monitoring';
+import { ModuleWizard } from './support/wizard';
 
 const lab = openLab('cluster', 3);
 const { node1, node2, node3 } = lab;
 
 const HEALTH = `curl -fsm 5 http://${lab.virtualIp()}:8080/health`;
 const XML = '$SAFE/modules/notes/conf/userconfig.xml';
-/** fence_dummy reads the power state from this file, and fails if it is neither on nor off. */
-const POWER = '/run/power';
 
 const card = (page: Page) => page.getByRole('article', { name: 'notes' });
 const problems = (page: Page) => page.getByRole('region', { name: 'Problems' });
@@ -96,18 +96,77 @@ test('with the arbiter lost for good, a node is forced and the arbiter removed',
   await node3.powerOn();
 });
 
+test('an arbiter is added on the card or in the wizard, and removed in the menu', async ({
+  page,
+}) => {
+  const use = 'Use node3 as arbiter';
+  async function remove() {
+    await protectionIs(page, 'arbiter node3, working.');
+    await choose(card(page), 'Remove the arbiter');
+    await confirm(page, 'Remove the arbiter');
+    await expect(card(page).getByRole('button', { name: use })).toBeVisible();
+  }
+  await openConsole(page, node3);
+  await protectionIs(page, use);
+  await review(page, 'arbiter-offer');
+  await card(page).getByRole('button', { name: use }).click();
+  await confirm(page, use);
+  await page.getByRole('link', { name: 'Modules', exact: true }).click();
+  await expect(page.getByRole('row', { name: 'node3' })).toContainText('Arbiter of this module');
+  await openConsole(page, node2);
+  await remove();
+
+  await choose(card(page), 'Configure');
+  await page.getByRole('radio', { name: use }).check();
+  await new ModuleWizard(page).apply();
+  await openConsole(page, node2);
+  await remove();
+});
+
+test('fencing is set up and tested in the form, and its secrets stay in their files', async ({
+  page,
+}) => {
+  const device = (name: string) =>
+    page.getByRole('group', { name: `Device that powers off ${name}` });
+  for (const node of [node1, node2]) await startFenceDevice(node);
+  await openConsole(page, node2);
+  await card(page).getByRole('link', { name: 'Set up fencing' }).click();
+  const choice = page.getByRole('radio', { name: 'Use fencing between node1 and node2' });
+  await expect(choice).toBeInViewport();
+  await choice.check();
+  await page.getByLabel('Additional delay').fill('3s');
+  for (const [{ name }, peer] of [
+    [node1, node2],
+    [node2, node1],
+  ] as const) {
+    const form = device(name);
+    await form.getByLabel('Fence agent').selectOption('fence_vmware_rest');
+    await form.getByLabel('Add a parameter').selectOption('ipport');
+    for (const [key, value] of Object.entries(DEVICE))
+      await form.getByLabel(key, { exact: true }).fill(value);
+    for (const [password, verdict] of [
+      ['mistyped', 'cannot query'],
+      [DEVICE_PASSWORD, 'can query'],
+    ] as const) {
+      await form.getByRole('button', { name: /Enter the secret|Replace/ }).click();
+      await page.getByRole('dialog').getByLabel('password', { exact: true }).fill(password);
+      await confirm(page, `Store the secret on ${peer.name}`);
+      await form.getByRole('button', { name: `Test from ${peer.name}` }).click();
+      await expect(form.getByRole('alert')).toContainText(verdict);
+    }
+    expect(await peer.sh('stat -c "%a %n" /etc/fencing/*')).toBe(
+      `600 /etc/fencing/notes-${name}-password`,
+    );
+  }
+  await review(page, 'fencing-form');
+  await new ModuleWizard(page).apply();
+  for (const node of [node1, node2])
+    await node.sh(`! grep -rs ${DEVICE_PASSWORD} $SAFE/modules $SAFEVAR`);
+});
+
 test('the console shows fencing, a failing agent, and a node that waits for it', async ({
   page,
 }) => {
-  const devices = [node1, node2].map(
-    ({ name }) =>
-      `<device node="${name}" agent="fence_dummy"><param name="status_file" value="${POWER}"/></device>`,
-  );
-  await node2.sh(
-    `sed -i 's|</heart>|<fencing delay="3s" timeout="10s">${devices.join('')}</fencing>&|' ${XML}`,
-  );
-  for (const node of [node1, node2]) await node.write(POWER, 'on');
-  await node2.safekit('-H', 'node1,node2', '-E', 'notes');
   await openConsole(page, node2);
   await protectionIs(page, 'fencing, working.');
   await verdictIs(page, 'All is well.');

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { readFileSync } from 'node:fs';
 import {
   expect,
   openConsole,
@@ -41,6 +42,36 @@ test('a login keeps the page that was asked for, and a logout ends it', async ({
   await button(page, 'Log out').click();
   await expect(heading(page)).toHaveText('SafeKit on node1');
   expect((await page.request.get(`${node1.origin}/api/v1.0/me`)).status()).toBe(401);
+});
+
+test('a Monitor user downloads the CA certificate and changes their password', async ({ page }) => {
+  const user = await lab.addUser('mona', 'Monitor');
+  await openConsole(page, node1, '/monitoring', user);
+  await userMenu(page, 'mona').click();
+  await button(page, 'CA certificate').click();
+  await expect(button(page, 'Download cacert.crt')).toBeEnabled();
+  await review(page, 'ca-certificate');
+  const download = page.waitForEvent('download');
+  await button(page, 'Download cacert.crt').click();
+  expect(readFileSync(await (await download).path(), 'utf8').trim()).toBe(
+    await node1.sh('cat $SAFE/web/conf/cacert.crt'),
+  );
+
+  await userMenu(page, 'mona').click();
+  await button(page, 'Change my password').click();
+  await expect(page.getByLabel('Current password')).toBeFocused();
+  await page.getByLabel('Current password').fill('mistyped');
+  await page.getByLabel('New password').fill('another password');
+  await page.getByLabel('Repeat the password').fill('another password');
+  await button(page, 'Change the password').click();
+  await expect(page.getByText('The current password is wrong')).toBeVisible();
+  await review(page, 'own-password');
+  await page.getByLabel('Current password').fill(user.password);
+  await button(page, 'Change the password').click();
+  await page.locator('.sk-login-dialog').getByLabel('Password').fill('another password');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await expect(userMenu(page, 'mona')).toBeVisible();
 });
 
 for (const role of ['Monitor', 'Control', 'Admin'] as const) {

@@ -31,15 +31,10 @@ export interface DialogProps {
   onClose: () => void;
 }
 
-/** The node's diagnostics have its confirmation as well as its warnings. */
-const CONFIRMATION =
-  /^((Added the user|Changed the password of|Removed the user|Ended any sessions of|Deleted the API key) |\S+ has the role \w+$)/;
-
 /** Sends a change and reloads what it affects, which includes the user's own session. */
 export async function change<T>(request: Promise<{ data?: T }>) {
-  const answer = (await result(request)) as T & { diagnostics?: string[] };
+  const answer = await result(request);
   void queryClient.invalidateQueries({ queryKey: ['accounts'] });
   void queryClient.invalidateQueries({ queryKey: sessionQuery.queryKey });
-  const warnings = (answer.diagnostics ?? []).filter((line) => !CONFIRMATION.test(line));
-  return { ...answer, warnings };
+  return answer;
 }

@@ -20,6 +20,7 @@ interface FieldProps {
   /** More typing may fix the fault, so it is not shown before the user has left the field. */
   isIncomplete?: boolean;
   isPassword?: boolean;
+  autoComplete?: string;
   autoFocus?: boolean;
 }
 
@@ -34,7 +35,7 @@ export function Field(props: FieldProps) {
         id={id}
         autoFocus={autoFocus}
         type={isPassword ? 'password' : 'text'}
-        autoComplete={isPassword ? 'new-password' : 'off'}
+        autoComplete={props.autoComplete ?? (isPassword ? 'new-password' : 'off')}
         autoCapitalize="none"
         spellCheck={false}
         validated={shownFault ? 'error' : 'default'}

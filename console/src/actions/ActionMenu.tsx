@@ -7,7 +7,7 @@ import {
   MenuToggle,
 } from '@patternfly/react-core';
 import EllipsisIcon from '@patternfly/react-icons/dist/esm/icons/ellipsis-v-icon';
-import { Fragment, useState } from 'react';
+import { Fragment, type ReactNode, useState } from 'react';
 import { DebugMenu } from '../debug/DebugMenu';
 import type { ModuleView } from '../live/moduleView';
 import type { Action } from './action';
@@ -17,6 +17,8 @@ import './actions.css';
 export interface ActionGroup {
   label?: string;
   actions: Action[];
+  /** An entry before the actions, which opens a page. */
+  link?: ReactNode;
 }
 
 interface Props {
@@ -61,8 +63,9 @@ export function ActionMenu({ label, text, view, groups, node }: Props) {
           {index > 0 && <Divider />}
           <DropdownGroup label={group.label} labelHeadingLevel="h4">
             <DropdownList>
+              {group.link}
               {group.actions.map((action) => (
-                <Item key={action.kind} action={action} view={view} />
+                <Item key={action.values?.arbiter ?? action.kind} action={action} view={view} />
               ))}
             </DropdownList>
           </DropdownGroup>

@@ -1,5 +1,8 @@
+import { DropdownItem } from '@patternfly/react-core';
 import { useTranslation } from 'react-i18next';
+import { useNavigate } from 'react-router';
 import { type ModuleView, needsFirstStart } from '../live/moduleView';
+import { useSetup } from '../protection/useSetup';
 import { useHasRole } from '../session/role';
 import type { Action, Kind } from './action';
 import { ActionButton } from './ActionButton';
@@ -9,8 +12,12 @@ import { ActionMenu } from './ActionMenu';
 export function ModuleActions({ view, isCompact }: { view: ModuleView; isCompact?: boolean }) {
   const { t } = useTranslation('actions');
   const { module } = view;
+  const navigate = useNavigate();
+  const { wizard, arbiterActions } = useSetup(view);
+  const isAdmin = useHasRole('ADMIN');
   if (!useHasRole('CONTROL')) return null;
   const action = (kind: Kind): Action => ({ kind, module, node: '' });
+  const link = <DropdownItem onClick={() => navigate(wizard)}>{t('configure')}</DropdownItem>;
   const isNew = needsFirstStart(view);
   return (
     <div className="sk-actions">
@@ -24,6 +31,7 @@ export function ModuleActions({ view, isCompact }: { view: ModuleView; isCompact
         groups={[
           { actions: [action(isNew ? 'firstStart' : 'startAll'), action('stopAll')] },
           { actions: [action(view.isInMaintenance ? 'maintenanceOff' : 'maintenanceOn')] },
+          ...(isAdmin ? [{ link, actions: arbiterActions }] : []),
         ]}
       />
     </div>

@@ -32,6 +32,7 @@ const COMMANDS = {
   export: '-E',
   exportCluster: '-G',
   renewCertificate: 'certificate renew',
+  addArbiter: 'arbiter add',
   removeArbiter: 'arbiter remove',
 } as const;
 
@@ -44,7 +45,7 @@ export interface Action {
   /** The node that the action names, and to which it is sent. Empty for one on all nodes. */
   node: string;
   /** The values of the command's other parameters. */
-  values?: { id?: string; nodes?: string; duration?: string; reason?: string };
+  values?: { id?: string; arbiter?: string; nodes?: string; duration?: string; reason?: string };
 }
 
 export const SWITCHES = ['checker', 'errd', 'failover', 'boot'] as const;
@@ -59,6 +60,7 @@ export function roleFor(kind: Kind): Role {
     'export',
     'exportCluster',
     'renewCertificate',
+    'addArbiter',
     'removeArbiter',
   ];
   return forAdmins.includes(kind) ? 'ADMIN' : 'CONTROL';
@@ -79,6 +81,7 @@ export function commandsOf(action: Action, view?: ModuleView): string[][] {
     ...option('-H', values.nodes),
     ...COMMANDS[kind].split(' '),
     ...(values.id ? [values.id] : []),
+    ...(values.arbiter ? [values.arbiter] : []),
     ...(kind === 'export' ? [module] : option('-m', module)),
     ...option('--for', values.duration),
     ...option('--reason', values.reason),

@@ -61,13 +61,16 @@ function linksFor({ action, ...step }: Schema<'Remedy'>, self: string): Offer[] 
 
 function actionsFor(step: Schema<'Remedy'>, self: string, view?: ModuleView): Offer[] | undefined {
   const { operation = '', module = '', arguments: given = {} } = step.action ?? {};
-  const { value, fullsync, id, nodes, ...unknown } = given;
+  const { value, fullsync, id, nodes, node: arbiter, ...unknown } = given;
   const kind = kindOfCommand([operation, value, fullsync && 'fullsync'].filter(Boolean).join(' '));
   const node = step.node || self;
   // A button must do exactly what the command does.
   if (!kind || Object.keys(unknown).length > 0) return undefined;
+  if ((kind === 'addArbiter') !== (arbiter !== undefined)) return undefined;
   if (ON_CONNECTED_NODE.includes(kind) ? node !== self : nodes !== undefined) return undefined;
-  const on = (name: string) => ({ action: { kind, module, node: name, values: { id, nodes } } });
+  const on = (name: string) => ({
+    action: { kind, module, node: name, values: { id, nodes, arbiter } },
+  });
   if (ON_ALL_NODES.includes(kind)) return [on('')];
   if (!step.node && view && ON_CHOSEN_NODE.includes(kind)) {
     return view.nodes.map((each) => on(each.node));

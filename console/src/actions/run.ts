@@ -53,9 +53,9 @@ export async function runAction(wanted: Action, seen: ModuleView | undefined, ti
   }
 }
 
-/** Maintenance applies to all nodes, but only a node that has the module can order it. */
+/** These actions apply to all nodes, but only a node that has the module can run them. */
 function receiverOf({ kind, node }: Action, view?: ModuleView): string {
-  if (!view || !kind.startsWith('maintenance')) return node;
+  if (!view || node || !/^maintenance|Arbiter$/.test(kind)) return node;
   const able = nodeNames(view.nodes.filter((each) => each.isReachable));
   return able.find((name) => via(name) === undefined) ?? able[0] ?? node;
 }
@@ -112,6 +112,11 @@ function startJob(action: Action, expect: string | undefined): Promise<{ data?: 
       return client.POST('/cluster/config/apply', { body: { nodes: values.nodes } });
     case 'renewCertificate':
       return client.POST('/certificate/renew', { body: {} });
+    case 'addArbiter':
+      return client.PUT('/modules/{module}/arbiter', {
+        params,
+        body: { expect, node: values.arbiter ?? '' },
+      });
     case 'removeArbiter':
       return client.DELETE('/modules/{module}/arbiter', {
         params: { ...params, query: { expect } },

@@ -13,7 +13,7 @@ export function useAction(action: Action, view?: ModuleView) {
   const role = roleFor(action.kind);
   const isAllowed = useHasRole(role);
   const obstacle = obstacleTo(action, view);
-  const names = { node: action.node, module: action.module };
+  const names = { node: action.node, module: action.module, arbiter: action.values?.arbiter };
   return {
     label: t(`label.${action.kind}`, names),
     reason: isAllowed

@@ -14,6 +14,7 @@ import type { Plan } from './plan';
 import { applyPlan, type Codes, planChange, readFile, type SavedFile, saveFile } from './requests';
 import { ResultStep } from './ResultStep';
 import { ReviewStep } from './ReviewStep';
+import { useStoredText } from './useStoredText';
 import './cluster.css';
 
 const STEPS = ['edit', 'review', 'result'] as const;
@@ -42,9 +43,10 @@ export function ClusterWizard() {
 
 function Steps(props: { file: SavedFile; machine: Schema<'NodeAddresses'>; onReload: () => void }) {
   const { file, machine, onReload } = props;
-  const [saved, setSaved] = useState(file);
-  const original = saved.text || firstText(machine, location.hostname);
-  const [text, setText] = useState(original);
+  const { saved, setSaved, text, setText, isEdited, discard } = useStoredText(
+    file,
+    firstText(machine, location.hostname),
+  );
   const [codes, setCodes] = useState<Codes>({});
   const planning = useMutation({ mutationFn: () => planChange(text, codes) });
   const applying = useMutation({
@@ -83,7 +85,7 @@ function Steps(props: { file: SavedFile; machine: Schema<'NodeAddresses'>; onRel
           text={text}
           machine={machine}
           codes={codes}
-          isEdited={text !== original}
+          isEdited={isEdited}
           refused={validation?.findings}
           isChecking={planning.isPending}
           error={planning.error}
@@ -96,10 +98,13 @@ function Steps(props: { file: SavedFile; machine: Schema<'NodeAddresses'>; onRel
             setCodes(next);
           }}
           onNext={() => planning.mutate()}
-          onReload={onReload}
+          onReload={() => {
+            discard();
+            onReload();
+          }}
         />
       )}
-      <LeaveGuard isActive={text !== original || applying.isPending} />
+      <LeaveGuard isActive={isEdited || applying.isPending} onDiscard={discard} />
     </Stack>
   );
 }

@@ -5,6 +5,8 @@ import { useTranslation } from 'react-i18next';
 import { layoutQuery } from '../api/queries';
 import { FindingList } from '../editor/FindingList';
 import type { Finding } from '../editor/findingText';
+import { ProtectionPanel } from '../protection/ProtectionPanel';
+import { protectionFindings } from '../protection/text';
 import { elsewhere, place } from './findings';
 import './form.css';
 import { FormPanel } from './FormPanel';
@@ -33,7 +35,8 @@ export function ModuleForm({ text, onChange, findings: reported }: Props) {
     );
   }
   const panels = panelsOf(module.mode, freeLan(module, lans ?? []));
-  const others = elsewhere(findings, module, panels);
+  const ofProtection = protectionFindings(text, findings);
+  const others = elsewhere(findings, module, panels).filter((each) => !ofProtection.includes(each));
   const isRefused = others.some(({ severity }) => severity === 'ERROR');
   return (
     <Form className="sk-form" onSubmit={(event) => event.preventDefault()}>
@@ -52,6 +55,7 @@ export function ModuleForm({ text, onChange, findings: reported }: Props) {
       {panels.map((panel) => (
         <FormPanel key={panel.key} panel={panel} editing={{ module, onChange, findings, lans }} />
       ))}
+      <ProtectionPanel text={text} onChange={onChange} findings={ofProtection} />
     </Form>
   );
 }

@@ -69,6 +69,7 @@ export function InstallDialog({ template, nodes, connected, onClose }: Props) {
       <FormGroup label={t('install.name')} fieldId={id}>
         <TextInput
           id={id}
+          autoFocus
           value={name}
           autoComplete="off"
           validated={showsError ? 'error' : 'default'}

@@ -3,6 +3,7 @@ import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
 import { useState } from 'react';
 import { Trans, useTranslation } from 'react-i18next';
 import { useInstance } from '../live/hooks';
+import { useModule } from '../live/useModules';
 import { ErrorText } from '../ui/ErrorAlert';
 import { StateLabel, UnreachableLabel } from '../ui/StateLabel';
 import { Time } from '../ui/Time';
@@ -61,6 +62,8 @@ function Configuration({ module, node }: { module: string; node: NodeModules }) 
   const [showsDiff, setShowsDiff] = useState(false);
   const config = configOn(node, module);
   const error = node.error ?? config?.error;
+  const isArbiter = useModule(module)?.layout?.arbiter === node.node;
+  if (isArbiter && !config) return t('arbiter');
   if (!node.isReachable) return <span className="sk-subtle">{t('unknown')}</span>;
   if (error) return <ErrorText error={error} />;
   if (!node.modules) return t('common:loading');

@@ -5,6 +5,7 @@ import { formatAuthor, type NodeJob, useOperationName, useRunningJob } from '../
 import { ModuleActions } from '../actions/ModuleActions';
 import { modulePath } from '../actions/offers';
 import type { ModuleView } from '../live/moduleView';
+import { ProtectionOffer } from '../protection/ProtectionOffer';
 import { formatList } from '../ui/format';
 import { FarmDiagram, MirrorDiagram } from './Diagrams';
 import { NodeCell } from './NodeTile';
@@ -32,6 +33,7 @@ export function ModuleCard({ view }: { view: ModuleView }) {
       <Sentence view={view} />
       {isPair ? <MirrorDiagram view={view} /> : <FarmDiagram view={view} />}
       <Protection view={view} />
+      <ProtectionOffer view={view} />
       <div className="sk-page-links">
         {pages.map((page) => (
           <Link key={page} to={modulePath(module, page)}>

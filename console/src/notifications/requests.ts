@@ -13,15 +13,11 @@ export const notificationsQuery = queryOptions({
   refetchOnWindowFocus: true,
 });
 
-const WARNING = 'Warning: ';
-
 /** Sends a change and returns its warnings, such as the nodes that have not received it. */
-async function change(request: Promise<{ data?: unknown }>): Promise<string[]> {
-  const { diagnostics = [] } = (await result(request)) as { diagnostics?: string[] };
+async function change(request: Promise<{ data?: Schema<'Changed'> }>): Promise<string[]> {
+  const { warnings } = await result(request);
   await queryClient.invalidateQueries({ queryKey: notificationsQuery.queryKey });
-  return diagnostics
-    .filter((line) => line.startsWith(WARNING))
-    .map((line) => line.slice(WARNING.length));
+  return warnings;
 }
 
 export function saveTarget(draft: Draft) {

@@ -11,51 +11,75 @@ import {
 } from '@patternfly/react-core';
 import UserIcon from '@patternfly/react-icons/dist/esm/icons/user-icon';
 import { useMutation, useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { OwnPasswordDialog } from '../access/OwnPasswordDialog';
 import { api, result } from '../api/client';
 import type { Schema } from '../api/types';
 import { logOut } from '../session/login';
 import { ErrorAlert } from '../ui/ErrorAlert';
 import { LanguageChoice } from '../ui/LanguageChoice';
 import { timeZone } from '../ui/preferences';
+import { CertificateDialog } from './CertificateDialog';
 import { setNotifications, useNotificationsOn } from './notifications';
 import { theme } from './theme';
 
 type Session = Schema<'SessionInfo'>;
+type Dialog = 'password' | 'certificate';
 
 export function UserMenu({ session }: { session: Session }) {
   const { t } = useTranslation('shell');
   const [isOpen, setOpen] = useState(false);
+  const [dialog, setDialog] = useState<Dialog>();
+  const close = () => setDialog(undefined);
+  // A dialog opens only after the popover has returned the focus.
+  const chosen = useRef<Dialog>(undefined);
+  const open = (next: Dialog) => {
+    chosen.current = next;
+    setOpen(false);
+  };
   return (
-    <Popover
-      isVisible={isOpen}
-      shouldOpen={() => setOpen(true)}
-      shouldClose={() => setOpen(false)}
-      position="bottom-end"
-      enableFlip={false}
-      distance={14}
-      minWidth="20rem"
-      headerContent={session.user}
-      headerComponent="h2"
-      closeBtnAriaLabel={t('user.close')}
-      bodyContent={<Settings session={session} />}
-    >
-      <MenuToggle
-        className="sk-user-toggle"
-        variant="plainText"
-        icon={<UserIcon />}
-        isExpanded={isOpen}
-        aria-label={t('user.menu', { user: session.user })}
+    <>
+      <Popover
+        onHidden={() => {
+          setDialog(chosen.current);
+          chosen.current = undefined;
+        }}
+        isVisible={isOpen}
+        shouldOpen={() => setOpen(true)}
+        shouldClose={() => setOpen(false)}
+        position="bottom-end"
+        enableFlip={false}
+        distance={14}
+        minWidth="20rem"
+        headerContent={session.user}
+        headerComponent="h2"
+        closeBtnAriaLabel={t('user.close')}
+        bodyContent={<Settings session={session} onOpen={open} />}
       >
-        <span className="sk-wide-only">{session.user}</span>
-      </MenuToggle>
-    </Popover>
+        <MenuToggle
+          className="sk-user-toggle"
+          variant="plainText"
+          icon={<UserIcon />}
+          isExpanded={isOpen}
+          aria-label={t('user.menu', { user: session.user })}
+        >
+          <span className="sk-wide-only">{session.user}</span>
+        </MenuToggle>
+      </Popover>
+      {dialog === 'password' && <OwnPasswordDialog name={session.user} onClose={close} />}
+      {dialog === 'certificate' && <CertificateDialog onClose={close} />}
+    </>
   );
 }
 
-function Settings({ session }: { session: Session }) {
+function Settings({ session, onOpen }: { session: Session; onOpen: (dialog: Dialog) => void }) {
   const { t } = useTranslation('shell');
+  const link = (dialog: Dialog) => (
+    <Button variant="link" isInline onClick={() => onOpen(dialog)}>
+      {t(`user.${dialog}`)}
+    </Button>
+  );
   const logout = useMutation({ mutationFn: logOut });
   const level = useQuery({ queryKey: ['version'], queryFn: () => result(api().GET('/level')) });
   return (
@@ -84,6 +108,8 @@ function Settings({ session }: { session: Session }) {
       />
       <NotificationSwitch />
       <Divider />
+      {session.passwordChangeable && link('password')}
+      {link('certificate')}
       {logout.error && <ErrorAlert error={logout.error} />}
       {session.expires && (
         <Button variant="secondary" isLoading={logout.isPending} onClick={() => logout.mutate()}>

@@ -4,6 +4,7 @@ import { encodeText } from '../api/base64';
 import { api, result } from '../api/client';
 import { layoutQuery } from '../api/queries';
 import { useLiveQuery, useStatus } from '../live/hooks';
+import { eligibleNodes } from '../protection/text';
 import { defaultNodes, obstacleOf } from './plan';
 import { type Editing, modeOf } from './useEditing';
 
@@ -15,7 +16,8 @@ export function usePlan({ module, saved, draft, xml }: Editing, isShown: boolean
   const status = useStatus();
   const [chosen, choose] = useState<string[]>();
   const mode = isShown ? modeOf(xml) : undefined;
-  const nodes = chosen ?? (layout.data ? defaultNodes(layout.data, module, mode) : []);
+  const nodes =
+    chosen ?? (layout.data ? defaultNodes(eligibleNodes(layout.data, xml), module, mode) : []);
   // Asking a node that is down would only delay the answer of the others.
   const down = status.data?.nodes.filter(({ heard }) => !heard).map(({ node }) => node) ?? [];
   const asked = nodes.filter((node) => !down.includes(node)).join(',');

@@ -13,6 +13,7 @@ export async function newModule(page: Page, template: string, name: string): Pro
     ? `[data-template="${file}"]`
     : `[data-template$="/${file}"]:not([data-template^="backup/"])`;
   await page.locator(card).getByRole('button', { name: 'Configure' }).click();
+  await expect(page.getByLabel('Module name')).toBeFocused();
   await page.getByLabel('Module name').fill(name);
   await page.getByRole('button', { name: 'Create and configure' }).click();
   await expect(page).toHaveURL(`${modules}/${name}/config`);

@@ -7,6 +7,7 @@ import cluster from './cluster.json';
 import modules from './modules.json';
 import wizard from './wizard.json';
 import form from './form.json';
+import protection from './protection.json';
 import access from './access.json';
 import notifications from './notifications.json';
 import type english from '../en';
@@ -21,6 +22,7 @@ export default {
   modules,
   wizard,
   form,
+  protection,
   access,
   notifications,
 } satisfies typeof english;

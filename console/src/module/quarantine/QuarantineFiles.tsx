@@ -5,12 +5,12 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api, result } from '../../api/client';
 import type { Schema } from '../../api/types';
-import { Command, commandLine } from '../../ui/Command';
 import { formatBytes } from '../../ui/format';
 import { Loaded } from '../../ui/Loaded';
 import { Time } from '../../ui/Time';
 import { DataTable } from '../DataTable';
 import { useTab } from '../tab';
+import { RestoreFiles } from './RestoreFiles';
 
 const PAGE_FILES = 50;
 
@@ -37,20 +37,7 @@ export function QuarantineFiles({
         <>
           <p>{t(`quarantine.scope.${contents.scope}`, { node })}</p>
           <FileTable contents={contents} />
-          <div>
-            <p>{t('quarantine.restore', { node })}</p>
-            <Command
-              text={commandLine(
-                'safekit',
-                'quarantine',
-                'restore',
-                id,
-                `/root/${module}-${id.slice(0, 16)}`,
-                '-m',
-                module,
-              )}
-            />
-          </div>
+          <RestoreFiles node={node} id={id} />
         </>
       )}
     </Loaded>

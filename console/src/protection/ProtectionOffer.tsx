@@ -1,0 +1,20 @@
+import { Flex } from '@patternfly/react-core';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'react-router';
+import { ActionButton } from '../actions/ActionButton';
+import type { ModuleView } from '../live/moduleView';
+import { useHasRole } from '../session/role';
+import { useSetup } from './useSetup';
+
+/** On the card of an unprotected mirror. Its menu lists any further candidates for the arbiter. */
+export function ProtectionOffer({ view }: { view: ModuleView }) {
+  const { t } = useTranslation('protection');
+  const { wizard, isUnprotected, arbiterActions } = useSetup(view);
+  if (!useHasRole('ADMIN') || !isUnprotected) return null;
+  return (
+    <Flex gap={{ default: 'gapMd' }} alignItems={{ default: 'alignItemsCenter' }}>
+      {arbiterActions[0] && <ActionButton action={arbiterActions[0]} view={view} />}
+      <Link to={`${wizard}#protection`}>{t('setUpFencing')}</Link>
+    </Flex>
+  );
+}
