@@ -160,6 +160,8 @@ test('fencing is set up and tested in the form, and its secrets stay in their fi
   }
   await review(page, 'fencing-form');
   await new ModuleWizard(page).apply();
+  await node1.sh(`echo ${DEVICE_PASSWORD} | $SAFE/safekit fencing secret notes-node2-password`);
+  expect(await node1.safekit('fencing', 'test', '-m', 'notes')).toContain('node1 can query');
   for (const node of [node1, node2])
     await node.sh(`! grep -rs ${DEVICE_PASSWORD} $SAFE/modules $SAFEVAR`);
 });

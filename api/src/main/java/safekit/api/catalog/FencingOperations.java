@@ -45,7 +45,7 @@ public final class FencingOperations {
     public static final Operation<Done> TEST =
             SUBJECT.action("fencing test", Role.ADMIN)
                     .summary("query the other node's fence device, without powering it off")
-                    .with(Common.MODULE, DraftOperations.CONTENT)
+                    .with(Common.MODULE, DraftOperations.SOURCE, DraftOperations.CONTENT)
                     .is(Trait.USES_ENVIRONMENT)
                     .example(
                             "safekit fencing test -m db",
