@@ -7838,6 +7838,11 @@ components:
           type: boolean
         silence:
           type: string
+        silenceCode:
+          type: string
+          enum:
+          - NO_HEARTBEAT
+          - OTHER_CLUSTER
       required:
       - node
       - heard
@@ -8405,6 +8410,8 @@ components:
           type: boolean
         text:
           type: string
+        state:
+          type: string
       required:
       - time
       - warning
@@ -8637,6 +8644,8 @@ components:
           type: integer
           format: int64
         text:
+          type: string
+        script:
           type: string
       required:
       - id
@@ -9803,6 +9812,8 @@ components:
         cause:
           type: integer
           format: int64
+        lostBy:
+          type: string
       required:
       - time
       - node

@@ -23,9 +23,15 @@ public record Timeline(
     /**
      * @param logId the line of that node's log that reports the state; absent if the process died
      * @param cause as in that line
+     * @param lostBy if the state is UNKNOWN: the peer that has taken over for lack of heartbeats
      */
     public record Change(
-            String time, String node, String state, @Nullable Long logId, @Nullable Long cause) {}
+            String time,
+            String node,
+            String state,
+            @Nullable Long logId,
+            @Nullable Long cause,
+            @Nullable String lostBy) {}
 
     public record MissingNode(String node, String reason) {}
 
@@ -38,7 +44,10 @@ public record Timeline(
     @Override
     public void print(Printer out) {
         for (Change each : changes) {
-            out.line("%s  %s  %s".formatted(Times.local(each.time()), each.node(), each.state()));
+            String note = each.lostBy() == null ? "" : " (no heartbeat on " + each.lostBy() + ")";
+            out.line(
+                    "%s  %s  %s%s"
+                            .formatted(Times.local(each.time()), each.node(), each.state(), note));
         }
         for (MissingNode each : missing) {
             out.errorLine(

@@ -29,8 +29,9 @@ public record JobReport(
      * Something that the job has done or noticed.
      *
      * @param time in ISO 8601
+     * @param state such as {@code PRIM Ready}, if the step is a new state of the job's module
      */
-    public record Step(String time, boolean warning, String text) {}
+    public record Step(String time, boolean warning, String text, @Nullable String state) {}
 
     @Override
     public void print(Printer out) {

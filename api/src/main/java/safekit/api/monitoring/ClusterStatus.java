@@ -11,6 +11,7 @@ import safekit.api.Printer;
 import safekit.api.Printer.Highlight;
 import safekit.api.Result;
 import safekit.core.base.DisplayState;
+import safekit.core.bytes.Mismatch;
 import safekit.core.config.module.replication.Rfs;
 import safekit.core.config.module.service.Mode;
 import safekit.core.problem.Language;
@@ -47,8 +48,25 @@ public record ClusterStatus(
      * A node of the cluster.
      *
      * @param silence why there is no information about it; empty if it is reachable
+     * @param silenceCode the same for programs; absent if the reason has no code
      */
-    public record Node(String node, boolean heard, String silence) {}
+    public record Node(String node, boolean heard, String silence, @Nullable Silence silenceCode) {
+        static Node of(Member member) {
+            Silence code =
+                    switch (member.silence()) {
+                        case Member.NO_HEARTBEAT -> Silence.NO_HEARTBEAT;
+                        case Mismatch.OTHER_CLUSTER -> Silence.OTHER_CLUSTER;
+                        default -> null;
+                    };
+            return new Node(member.node(), !member.isSilent(), member.silence(), code);
+        }
+    }
+
+    /** The common reasons why a node is unreachable. */
+    public enum Silence {
+        NO_HEARTBEAT,
+        OTHER_CLUSTER
+    }
 
     /** A module, as in {@link Verdict.Line}, with its state on each node. */
     public record Module(
@@ -185,9 +203,7 @@ public record ClusterStatus(
                 report.severity().level(),
                 report.exitCode(),
                 report.self(),
-                report.members().stream()
-                        .map(each -> new Node(each.node(), !each.isSilent(), each.silence()))
-                        .toList(),
+                report.members().stream().map(Node::of).toList(),
                 report.modules().stream().map(line -> module(line, report.members())).toList(),
                 report.problems().stream()
                         .map(each -> finding(each, report, commands, language, nowSeconds))

@@ -14,6 +14,7 @@ import safekit.core.message.LogLine;
  * @param origin the component that wrote it
  * @param key identifies the kind of message, whatever its arguments
  * @param cause shared by the entries that follow from one event; null if unknown
+ * @param script the name of the script whose start or failure it reports
  */
 public record LogMessage(
         long id,
@@ -22,7 +23,8 @@ public record LogMessage(
         String origin,
         int key,
         @Nullable Long cause,
-        String text)
+        String text,
+        @Nullable String script)
         implements Result {
     @Override
     public void print(Printer out) {

@@ -11,6 +11,9 @@ import safekit.core.bytes.Refusal.Reason;
  * that is not here is {@code Message.TLS_HANDSHAKE_FAILED}, which scripts may look for.
  */
 public final class Mismatch {
+    /** Why a node whose messages are rejected is not a member of the cluster. */
+    public static final String OTHER_CLUSTER = "it has another cluster configuration or key";
+
     private Mismatch() {}
 
     // ---- what a decoder found
@@ -141,7 +144,7 @@ public final class Mismatch {
     /** Why safeadmin does not count a node as a member of the cluster. */
     public static String ofClusterMember(Refusal refusal) {
         return switch (refusal.reason()) {
-            case FOREIGN_CLUSTER, WRONG_KEY -> "it has another cluster configuration or key";
+            case FOREIGN_CLUSTER, WRONG_KEY -> OTHER_CLUSTER;
             default -> refusal.sentence();
         };
     }

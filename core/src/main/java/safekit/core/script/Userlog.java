@@ -1,7 +1,9 @@
 package safekit.core.script;
 
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.LocalTimestamp;
 import safekit.core.message.LogLine;
@@ -20,6 +22,20 @@ public final class Userlog {
     public static @Nullable String fileOf(LogLine line) {
         Matcher name = FILE.matcher(line.text());
         return line.key() == Message.SCRIPT_LOGGED.key() && name.matches() ? name.group(1) : null;
+    }
+
+    /** The name of the script whose start or failure this line reports, if it does. */
+    public static @Nullable String scriptOf(LogLine line) {
+        return Stream.of(
+                        Message.SCRIPT_LOGGED,
+                        Message.SCRIPT_NOT_LOGGED,
+                        Message.SCRIPT_FAILED,
+                        Message.SCRIPT_KILLED)
+                .filter(message -> message.key() == line.key())
+                .map(message -> List.of(message.pattern().split(" ", -1)).indexOf("<script>"))
+                .flatMap(position -> Stream.of(line.text().split(" ", -1)).skip(position))
+                .findFirst()
+                .orElse(null);
     }
 
     /** The name of the file in SAFEUSERVAR: {@code userlog_2024-02-12T091410_start_prim.ulog}. */

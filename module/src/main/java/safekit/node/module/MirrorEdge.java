@@ -321,6 +321,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
             loop.raise(time -> new Event.SyncDue(time, true));
         }
         copy.show(System.nanoTime());
+        means.addresses().report((name, value) -> parts.board().set(name, value, "vipplug"));
         peer.tell(parts.board().snapshot(), System.nanoTime());
         hardware.tell(System.nanoTime());
         disk.turned(state);

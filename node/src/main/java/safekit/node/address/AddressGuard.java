@@ -49,6 +49,7 @@ final class AddressGuard {
     private long looks;
     private boolean closed;
     private volatile boolean helpless;
+    private volatile boolean assigned = true;
 
     /** Tells the network which machine has an address now. */
     interface Announcer {
@@ -73,6 +74,11 @@ final class AddressGuard {
     /** Whether an address is missing and cannot be put back. */
     boolean isHelpless() {
         return helpless;
+    }
+
+    /** Whether the latest look found all addresses on the interfaces. */
+    boolean areAssigned() {
+        return assigned;
     }
 
     /** Stops watching the addresses. After this nothing is put back. */
@@ -106,6 +112,8 @@ final class AddressGuard {
         looks++;
         try {
             Interfaces interfaces = Interfaces.read();
+            assigned =
+                    addresses.stream().allMatch(each -> interfaces.owning(each.address()) != null);
             Lease lease = leases.get();
             long now = BootClock.nanos();
             if (lease.holds(now)) {

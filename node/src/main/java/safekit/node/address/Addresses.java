@@ -1,6 +1,7 @@
 package safekit.node.address;
 
 import java.io.IOException;
+import java.util.function.BiConsumer;
 
 /**
  * Gives this node the virtual addresses of a module and takes them away. The thread that runs the
@@ -38,6 +39,9 @@ public interface Addresses {
     default boolean restores() {
         return false;
     }
+
+    /** Reports the resource {@code vip.assigned}: whether this node has all the addresses now. */
+    default void report(BiConsumer<String, String> resources) {}
 
     /** For a module without virtual addresses. */
     Addresses NONE =

@@ -8,6 +8,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -181,6 +182,12 @@ public final class VirtualAddresses implements Addresses {
     @Override
     public void lease(Lease latest) {
         lease = latest;
+    }
+
+    @Override
+    public void report(BiConsumer<String, String> resources) {
+        AddressGuard now = guard;
+        resources.accept("vip.assigned", now != null && now.areAssigned() ? "yes" : "no");
     }
 
     @Override

@@ -9,6 +9,11 @@ public interface Reporter {
     /** Reports a step that an action has completed. Queries return their data instead. */
     void step(String text);
 
+    /** Reports a step that consists in a new state of the module, such as {@code PRIM Ready}. */
+    default void stateReached(String state, String text) {
+        step(text);
+    }
+
     /** Reports a warning or a note. The command line shows it on standard error. */
     void warn(String text);
 

@@ -2,6 +2,7 @@ package safekit.node.store;
 
 import safekit.api.monitoring.LogMessage;
 import safekit.core.message.LogLine;
+import safekit.core.script.Userlog;
 
 /**
  * A line of the module log as stored.
@@ -26,6 +27,7 @@ public record LogEntry(long id, long dateMicros, LogLine line, long cause) {
                 line.origin(),
                 line.key(),
                 cause == 0 ? null : cause,
-                line.text());
+                line.text(),
+                Userlog.scriptOf(line));
     }
 }

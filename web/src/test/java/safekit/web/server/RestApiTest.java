@@ -126,8 +126,8 @@ class RestApiTest extends ServiceTestBase {
         JobSummary failed = job(JobSummary.State.FAILED, null).job();
         var steps =
                 List.of(
-                        new JobReport.Step("T", false, "checking"),
-                        new JobReport.Step("T", true, "line 3"));
+                        new JobReport.Step("T", false, "checking", null),
+                        new JobReport.Step("T", true, "line 3", null));
         daemon.answer("-E", job(JobSummary.State.RUNNING, null));
         daemon.answer("job wait", new JobReport(failed, steps, "script\n", null, null, invalid));
         assertThat(
@@ -315,7 +315,7 @@ class RestApiTest extends ServiceTestBase {
     }
 
     private static LogMessage line(long id, String text) {
-        return new LogMessage(id, "T", Level.E, "heart", 5, null, text);
+        return new LogMessage(id, "T", Level.E, "heart", 5, null, text, null);
     }
 
     @Test

@@ -20,6 +20,7 @@ import safekit.api.catalog.EventOperations;
 import safekit.api.event.Timeline;
 import safekit.api.event.Timeline.Change;
 import safekit.api.event.Timeline.MissingNode;
+import safekit.core.base.DisplayState;
 import safekit.core.local.LocalMessage.Request;
 import safekit.core.message.Level;
 import safekit.core.message.Message;
@@ -147,20 +148,18 @@ public final class TimelineHandlers {
         ModuleHome module = modules.required(call.module());
         Cluster applied = cluster.current();
         String node = applied == null ? "" : applied.ownNode();
-        var states =
-                new ModuleLog.Selection(
-                        null,
-                        null,
-                        limit + 1,
-                        EnumSet.allOf(Level.class),
-                        "",
-                        Message.LOCAL_STATE.key());
+
         var changes = new ArrayList<Change>();
-        for (LogEntry entry :
-                HistoryHandlers.read(module.log(), f -> ModuleLog.select(f, states))) {
+        for (LogEntry entry : logged(module, Message.LOCAL_STATE, limit + 1)) {
             Long cause = entry.cause() == 0 ? null : entry.cause();
             changes.add(
-                    new Change(time(entry.dateMicros()), node, entry.state(), entry.id(), cause));
+                    new Change(
+                            time(entry.dateMicros()),
+                            node,
+                            entry.state(),
+                            entry.id(),
+                            cause,
+                            null));
         }
         HistoryHandlers.Query<ResourceStore.HistoryEntry> deaths =
                 file ->
@@ -168,9 +167,33 @@ public final class TimelineHandlers {
                                 file, StoreEvents.STATE, "safeadmin", Long.MAX_VALUE, limit + 1);
         for (var entry : HistoryHandlers.read(module.resources(), deaths)) {
             ResourceStore.Assignment stop = entry.assignment();
-            changes.add(new Change(time(stop.dateMicros()), node, stop.value(), null, null));
+            changes.add(new Change(time(stop.dateMicros()), node, stop.value(), null, null, null));
+        }
+        if (applied != null) {
+            List<String> peers =
+                    nodes.of(module).stream().filter(each -> !each.equals(node)).toList();
+            if (peers.size() == 1) {
+                changes.addAll(losses(module, node, peers.getFirst(), limit + 1));
+            }
         }
         return newest(changes, limit, false, List.of(), List.of());
+    }
+
+    /** A primary that loses power logs nothing, so the end of its role is in its peer's log. */
+    static List<Change> losses(ModuleHome module, String node, String peer, int limit)
+            throws IOException {
+        String unknown = DisplayState.PEER_UNKNOWN.toString();
+        return logged(module, Message.ALONE_NO_HEARTBEAT, limit).stream()
+                .map(entry -> new Change(time(entry.dateMicros()), peer, unknown, null, null, node))
+                .toList();
+    }
+
+    private static List<LogEntry> logged(ModuleHome module, Message message, int limit)
+            throws IOException {
+        var selection =
+                new ModuleLog.Selection(
+                        null, null, limit, EnumSet.allOf(Level.class), "", message.key());
+        return HistoryHandlers.read(module.log(), file -> ModuleLog.select(file, selection));
     }
 
     private static String time(long micros) {

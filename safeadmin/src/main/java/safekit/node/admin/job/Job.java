@@ -55,13 +55,19 @@ public final class Job implements Reporter {
 
     @Override
     public void step(String text) {
-        record(false, text);
+        record(false, text, null);
+        forward(reporter -> reporter.step(text));
+    }
+
+    @Override
+    public void stateReached(String state, String text) {
+        record(false, text, state);
         forward(reporter -> reporter.step(text));
     }
 
     @Override
     public void warn(String text) {
-        record(true, text);
+        record(true, text, null);
         forward(reporter -> reporter.warn(text));
     }
 
@@ -87,11 +93,11 @@ public final class Job implements Reporter {
         }
     }
 
-    private synchronized void record(boolean warning, String text) {
+    private synchronized void record(boolean warning, String text, @Nullable String state) {
         if (steps.size() == MAX_STEPS) {
             steps.removeFirst();
         }
-        steps.add(new JobReport.Step(now(), warning, text));
+        steps.add(new JobReport.Step(now(), warning, text, state));
         progress = null;
     }
 

@@ -151,6 +151,11 @@ public final class Call implements Reporter {
     }
 
     @Override
+    public void stateReached(String state, String text) {
+        reporter.stateReached(state, text);
+    }
+
+    @Override
     public void warn(String text) {
         reporter.warn(text);
     }

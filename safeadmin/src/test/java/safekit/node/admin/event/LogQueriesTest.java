@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.EnumSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +44,9 @@ class LogQueriesTest {
             log.write(Message.SCRIPT_LOGGED.line("start_prim", FILE), 2);
             log.write(Message.LOCAL_STATE.line("ALONE Ready"), 2);
             log.write(Message.PRINT_EVENT.line("Script start_prim > " + FILE), 0);
+            log.write(
+                    Message.SCRIPT_KILLED.line("stop_prim \"force\"", 300, "forcestoptimeout"), 3);
+            log.write(Message.ALONE_NO_HEARTBEAT.line(), 4);
             assertThat(log.flush(60_000)).isTrue();
         }
     }
@@ -63,6 +67,25 @@ class LogQueriesTest {
                 .hasMessageContaining("no script output");
         assertThatThrownBy(() -> ScriptLogs.read(module(), 99))
                 .hasMessageContaining("no script output");
+    }
+
+    @Test
+    void only_the_lines_of_a_script_name_it() throws SQLException {
+        assertThat(scriptOf(2)).isEqualTo("start_prim");
+        assertThat(scriptOf(4)).isNull();
+        assertThat(scriptOf(5)).isEqualTo("stop_prim");
+    }
+
+    private @Nullable String scriptOf(long id) throws SQLException {
+        return ModuleLog.withId(module().log(), id).getFirst().message().script();
+    }
+
+    @Test
+    void a_failover_ends_the_role_of_the_lost_peer() throws IOException {
+        assertThat(TimelineHandlers.losses(module(), "a", "b", 10))
+                .singleElement()
+                .extracting(Timeline.Change::node, Timeline.Change::state, Timeline.Change::lostBy)
+                .containsExactly("b", "UNKNOWN Unknown", "a");
     }
 
     @Test

@@ -132,7 +132,7 @@ public record Transitions(Supervisor supervisor, Records records, ResyncProgress
                         && entry.dateMicros() >= begunMicros
                         && entry.line().key() == Message.LOCAL_STATE.key()) {
                     lastLogLine = entry.id();
-                    recordState(entry.line().text().replace("Local state ", "").strip(), call);
+                    recordState(entry.state(), call);
                 }
             }
         }
@@ -140,7 +140,7 @@ public record Transitions(Supervisor supervisor, Records records, ResyncProgress
         private void recordState(String state, Call call) {
             if (!state.equals(lastStep)) {
                 lastStep = state;
-                call.step(module + " is " + state);
+                call.stateReached(state, module + " is " + state);
             }
         }
     }
