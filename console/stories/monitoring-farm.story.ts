@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, type LabNode, openConsole, openLab, review, test, TRANSITION } from './support';
-import { choose, confirm, shows, tile, verdictIs } from './support/monitoring';
+import { choose, confirm, shows, tile, verdictIs, watchAlarms } from './support/monitoring';
 
 const lab = openLab('farm');
 const { node1, node2, node3 } = lab;
@@ -37,9 +37,11 @@ test('a farm is stopped and started on all nodes', async ({ page }) => {
     timeout: TRANSITION,
   });
   await review(page, 'farm-stopped');
+  const alarms = await watchAlarms(page);
   await choose(module, 'Start farm on all nodes');
   await confirm(page, 'Start farm on all nodes');
   await verdictIs(page, 'All is well.');
+  expect(await alarms()).toEqual([]);
 });
 
 test('an observer watches a farm lose a node', async ({ page }) => {

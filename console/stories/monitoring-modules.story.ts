@@ -55,7 +55,9 @@ test('many modules become a list with a filter', async ({ page }) => {
   await node2.powerOff();
   await page.goto(node1.url('/monitoring', 'fr'));
   await shows(page, node1, 'ALONE Ready');
-  await expect(page.getByRole('heading', { level: 2, name: /^reports / })).toBeVisible();
+  await expect(page.getByRole('article', { name: 'reports' })).toContainText(
+    'Aucun nœud joignable',
+  );
   await review(page, 'monitoring-list-node-down');
   await page.getByRole('button', { name: 'Schémas' }).click();
   await page.getByPlaceholder('Filtrer par nom').fill('notes');

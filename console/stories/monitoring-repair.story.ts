@@ -87,8 +87,7 @@ test('a split brain is the headline, and its remedies repair it', async ({ page 
 
   // The daemons reach each other again, but the module's heartbeats are still lost.
   await firewall('udp dport 8888');
-  await verdictIs(page, 'Split brain: both nodes are primary for notes.');
-  await expect(page.getByText('notes: node1 sees node2 as Unknown')).toBeVisible();
+  await verdictIs(page, /split brain: node1 and node2 are both primary/);
   await review(page, 'split-brain');
 
   await choose(tile(page, node2), 'Stop on node2');
@@ -141,7 +140,7 @@ test('a restart, the switches and a forced stop do what they promise', async ({ 
   await confirm(page, 'Force a stop on node1');
   await shows(page, node1, 'STOP NotReady');
   await shows(page, node2, 'WAIT NotReady');
-  await verdictIs(page, 'notes is down.');
+  await verdictIs(page, /no node is primary/);
   await lab.client(`! ${HEALTH}`);
   await review(page, 'application-down');
   await remedy(page, 'Turn automatic failover on for node2');

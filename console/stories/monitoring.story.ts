@@ -28,7 +28,7 @@ test('a switchover through the dialog', { tag: '@quick' }, async ({ page }) => {
 
   await page.reload();
   await shows(page, node2, 'PRIM Ready');
-  await expect(tile(page, node2)).toContainText(lab.virtualIp());
+  await expect(tile(page, node2)).toContainText(`Virtual IP${lab.virtualIp()}`);
   await expect(tile(page, node1)).not.toContainText(lab.virtualIp());
   await expect(page.getByText('Replication to node1 In sync')).toBeVisible();
   await page.getByRole('button', { name: /^Jobs/ }).click();

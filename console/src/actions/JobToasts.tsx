@@ -3,15 +3,17 @@ import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import type { Job } from '../api/jobs';
+import { useStatus } from '../live/hooks';
 import { JobProgress } from '../ui/JobProgress';
 import { capitalized, sentence } from '../ui/text';
 import { type Announcement, dismiss, forget, useAnnouncements } from './announcements';
-import { useJobReport } from './jobs';
+import { causesOf, isSuperseded } from './failures';
+import { useJobReport, useJobs } from './jobs';
 import { modulePath } from './offers';
 
 const SUCCESS_SHOWN_MS = 6_000;
 
-/** The progress and outcome of the jobs that this tab has started. A failure stays. */
+/** The progress and outcome of this tab's jobs. A failure stays until a retry succeeds. */
 export function JobToasts() {
   return (
     <AlertGroup isToast isLiveRegion className="sk-toasts">
@@ -67,18 +69,32 @@ function Failure({ job, report }: { job: Announcement; report: Job }) {
   const { t } = useTranslation('actions');
   const { message, cause, advice } = report.problem ?? {};
   const { module } = report.job;
-  const { node } = job;
+  const status = useStatus().data;
+  const failed = { ...report.job, node: job.node || (status?.node ?? '') };
+  const causes = causesOf(failed, status?.matters ?? []);
+  const node = causes[0]?.node ?? job.node;
+  const isObsolete = isSuperseded(failed, useJobs().data?.jobs ?? []);
+  useEffect(() => {
+    if (isObsolete) dismiss(job);
+  }, [isObsolete, job]);
+  const error = [message, cause, advice].flatMap((text) =>
+    text ? sentence(capitalized(text.trim())) : [],
+  );
+  const output = causes.length > 0 ? [report.output, ...error].join('\n').trim() : report.output;
   return (
     <>
-      {[message, cause, advice].map(
-        (text, index) =>
-          text && (
-            <p key={index} lang="en">
-              {sentence(capitalized(text))}
-            </p>
-          ),
-      )}
-      <JobProgress job={{ ...report, steps: [] }} />
+      {causes.map((each) => (
+        <p key={each.id}>
+          {sentence(each.title)} {each.cause}
+        </p>
+      ))}
+      {causes.length === 0 &&
+        error.map((text) => (
+          <p key={text} lang="en">
+            {text}
+          </p>
+        ))}
+      <JobProgress job={{ ...report, steps: [], output }} />
       {module && (
         <Link
           to={node ? modulePath(module, 'logs', node) : modulePath(module, 'timeline')}

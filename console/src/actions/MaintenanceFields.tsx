@@ -9,7 +9,11 @@ export const DEFAULT_MAINTENANCE = { duration: '2h', reason: '' };
 
 type Values = typeof DEFAULT_MAINTENANCE;
 
-export function MaintenanceFields(props: { value: Values; onChange: (value: Values) => void }) {
+export function MaintenanceFields(props: {
+  value: Values;
+  onChange: (value: Values) => void;
+  needsReason?: boolean;
+}) {
   const { value, onChange } = props;
   const { t } = useTranslation('actions');
   const id = useId();
@@ -26,9 +30,10 @@ export function MaintenanceFields(props: { value: Values; onChange: (value: Valu
           ))}
         </FormSelect>
       </FormGroup>
-      <FormGroup label={t('reason')} fieldId={`${id}-reason`}>
+      <FormGroup label={t('reason')} isRequired={props.needsReason} fieldId={`${id}-reason`}>
         <TextInput
           id={`${id}-reason`}
+          isRequired={props.needsReason}
           maxLength={LONGEST_REASON}
           value={value.reason}
           onChange={(_, reason) => onChange({ ...value, reason })}

@@ -6,6 +6,7 @@ import { useStatus } from '../live/hooks';
 import type { ModuleView } from '../live/moduleView';
 import { useModule } from '../live/useModules';
 import { Command } from '../ui/Command';
+import { Unacknowledge } from './Acknowledge';
 import { ActionButton } from './ActionButton';
 import { isFirstStart, isPartOfNext, type Offer, offersFor } from './offers';
 import './actions.css';
@@ -46,6 +47,7 @@ function Remedy({ offer, view }: { offer: Offer; view?: ModuleView }) {
     const isOfView = offer.action.module === view?.module;
     return <ActionButton action={offer.action} view={isOfView ? view : undefined} />;
   }
+  if ('withdraw' in offer) return <Unacknowledge {...offer.withdraw} />;
   if ('link' in offer) {
     return (
       <Button

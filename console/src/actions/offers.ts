@@ -3,9 +3,17 @@ import { isIn, type ModuleView, needsFirstStart } from '../live/moduleView';
 import type texts from '../locales/en/actions.json';
 import { type Action, type Kind, kindOfCommand } from './action';
 
+/** The acknowledgement of a warning, and the node that stores it. */
+export interface Acknowledgement {
+  code: string;
+  module: string;
+  node: string;
+}
+
 /** The form in which the console offers a remedy. */
 export type Offer =
   | { action: Action }
+  | { withdraw: Acknowledgement }
   | { link: keyof typeof texts.link; to: string; node: string }
   | { command: string; node: string };
 
@@ -64,6 +72,9 @@ function actionsFor(step: Schema<'Remedy'>, self: string, view?: ModuleView): Of
   const { value, fullsync, id, nodes, ...unknown } = given;
   const kind = kindOfCommand([operation, value, fullsync && 'fullsync'].filter(Boolean).join(' '));
   const node = step.node || self;
+  if (operation === 'unacknowledge' && given.code) {
+    return [{ withdraw: { code: given.code, module, node } }];
+  }
   // A button must do exactly what the command does.
   if (!kind || Object.keys(unknown).length > 0) return undefined;
   if (ON_CONNECTED_NODE.includes(kind) ? node !== self : nodes !== undefined) return undefined;

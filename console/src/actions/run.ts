@@ -47,7 +47,8 @@ export async function runAction(wanted: Action, seen: ModuleView | undefined, ti
     const params = { path: { id: report.job.id }, query: { wait: 1 } };
     report = await result(api(node).GET('/actions/{id}', { params }));
   }
-  if (report.problem && openAction.get()) {
+  const hasBegun = report.problem?.code === 'FAILED' && report.steps.some((step) => step.state);
+  if (report.problem && !hasBegun && openAction.get()) {
     dismiss(announcement);
     throw new ApiError(report.problem, report.output.split('\n').filter(Boolean));
   }

@@ -16,7 +16,8 @@ import { useQuery } from '@tanstack/react-query';
 import { Trans, useTranslation } from 'react-i18next';
 import { api, result } from '../api/client';
 import type { Schema } from '../api/types';
-import { NO_HEARTBEAT, OTHER_CLUSTER, own } from '../live/cluster';
+import { own } from '../live/cluster';
+import { useStatus } from '../live/hooks';
 import { ErrorAlert } from '../ui/ErrorAlert';
 import { UnreachableLabel } from '../ui/StateLabel';
 import { capitalized, sentence } from '../ui/text';
@@ -33,6 +34,7 @@ interface Props {
 export function NodeCard({ node, layout, applied, silence }: Props) {
   const { t } = useTranslation('cluster');
   const isConnected = node === layout.node;
+  const code = useStatus().data?.nodes.find((each) => each.node === node)?.silenceCode;
   const level = useQuery({
     queryKey: ['cluster-home', 'level', node],
     queryFn: () => result(api(isConnected ? undefined : node).GET('/level')),
@@ -60,9 +62,9 @@ export function NodeCard({ node, layout, applied, silence }: Props) {
       <CardBody>
         <Stack hasGutter>
           {silence && (
-            <p>{silence === NO_HEARTBEAT ? t('noHeartbeat') : sentence(capitalized(silence))}</p>
+            <p>{code ? t(`silence.${code}`, { ns: 'common' }) : sentence(capitalized(silence))}</p>
           )}
-          {silence === OTHER_CLUSTER && <p>{t('home.differAdvice')}</p>}
+          {code === 'OTHER_CLUSTER' && <p>{t('home.differAdvice')}</p>}
           {applied && (
             <p>
               <Trans t={t} i18nKey="appliedOn" components={{ date: <Time at={applied.time} /> }} />

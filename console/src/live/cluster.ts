@@ -2,11 +2,6 @@ import type { Schema } from '../api/types';
 
 export type ClusterEvent = Schema<'Event'>;
 
-/** What the API reports for a node when it knows no more specific reason. */
-export const NO_HEARTBEAT = 'nothing is heard of it';
-/** What it reports for a node whose messages are rejected. */
-export const OTHER_CLUSTER = 'it has another cluster configuration or key';
-
 /** A module on one node. */
 export interface Instance {
   /** Such as "PRIM Ready". */
@@ -18,7 +13,6 @@ export interface Instance {
 export interface LiveNode {
   /** CONNECTED, LIMITED or UNREACHABLE. The modules of an unreachable node are out of date. */
   link: string;
-  reason: string;
   since: string;
   modules: Record<string, Instance>;
 }
@@ -30,10 +24,10 @@ export function applyEvent(cluster: LiveCluster, event: ClusterEvent): LiveClust
   const { node: name, module, time } = event;
   if (event.type === 'RESET') return {};
   if (!['NODE', 'STATE', 'RESOURCE', 'REMOVED'].includes(event.type)) return cluster;
-  const node = own(cluster, name) ?? { link: 'CONNECTED', reason: '', since: time, modules: {} };
+  const node = own(cluster, name) ?? { link: 'CONNECTED', since: time, modules: {} };
   if (event.type === 'NODE') {
     const link = event.state ?? '';
-    return { ...cluster, [name]: { ...node, link, reason: event.text ?? '', since: time } };
+    return { ...cluster, [name]: { ...node, link, since: time } };
   }
   if (!module) return without(cluster, name);
   const instance = own(node.modules, module) ?? { state: '', since: time, resources: {} };

@@ -39,10 +39,24 @@ export function example(mode: string, ...states: (string | Side)[]) {
     const db = { state, since: '', resources: Object.fromEntries(values) };
     cluster[node] = {
       link: link ? 'UNREACHABLE' : 'CONNECTED',
-      reason: '',
       since: '',
       modules: { db },
     };
   }
   return { status, view: moduleView('db', status, { cluster, loaded: true }) };
+}
+
+/** For tests: a warning, unless `others` says otherwise. */
+export function matter(code: string, others: Partial<Schema<'ClusterStatusFinding'>> = {}) {
+  const texts = { what: '', cause: '', title: code, manual: '', since: '', severity: '' };
+  const subject = { id: code, code, module: '', node: '', item: '' };
+  return {
+    ...texts,
+    ...subject,
+    level: 'attention',
+    steps: [],
+    parameters: {},
+    expected: false,
+    ...others,
+  };
 }

@@ -31,7 +31,7 @@ export interface ModuleView {
   report?: Pick<Schema<'ClusterStatusModule'>, 'serving' | 'safe'>;
   /** Absent unless the module is a mirror that is started on a reachable node. */
   protection?: Schema<'ClusterStatusProtection'>;
-  /** The level of the module's worst problem. */
+  /** The level of the module's worst problem, apart from expected ones. */
   level: string;
   isInMaintenance: boolean;
   /** A start script has failed, so the application may not be running. */
@@ -40,8 +40,11 @@ export interface ModuleView {
   staleSince?: number;
 }
 
+/** The resources of checkers, and of monitored processes and services. */
+export const CHECKER = /^(tcp|ping|intf|ip|module|custom|proc)\./;
+
 const DRAWN =
-  /^(state\.remote$|heartbeat\.|usersetting\.|farm\..*_0$|rfs\.(degraded|rei_progress|rei_eta|unreplicated_bytes)$)/;
+  /^(vip\.assigned$|heartbeat\.|usersetting\.|farm\..*_0$|rfs\.(degraded|rei_progress|rei_eta|unreplicated_bytes)$)/;
 
 const BY_NAME = new Intl.Collator('en', { numeric: true });
 
@@ -75,7 +78,7 @@ export function moduleView(
   const isCurrent = nodes.every((each) =>
     each.isReachable ? !each.report?.state || reported(each.report) === each.state : !each.report,
   );
-  const matter = status.matters.find((each) => each.module === module);
+  const matter = status.matters.find((each) => each.module === module && !each.expected);
   return {
     module,
     mode,
@@ -127,7 +130,9 @@ function reported({ state, substate }: Schema<'ClusterStatusInstance'>): string 
 }
 
 function drawnResources(instance?: Instance): Record<string, string> {
-  const drawn = Object.entries(instance?.resources ?? {}).filter(([name]) => DRAWN.test(name));
+  const drawn = Object.entries(instance?.resources ?? {}).filter(
+    ([name]) => DRAWN.test(name) || CHECKER.test(name),
+  );
   return Object.fromEntries(drawn.map(([name, { value }]) => [name, value]));
 }
 
@@ -136,13 +141,9 @@ export function isIn(node: NodeView | undefined, ...states: string[]): boolean {
   return node?.isReachable === true && states.some((state) => node.state.startsWith(state));
 }
 
-/** Whether a node in this state has the role in which it runs the application. */
-export function isActiveState(state: string): boolean {
-  return /^(PRIM|ALONE|UP)\b/.test(state);
-}
-
+/** Whether the node has the role in which it runs the application. */
 export function isActive(node: NodeView | undefined): boolean {
-  return node?.isReachable === true && isActiveState(node.state);
+  return isIn(node, 'PRIM', 'ALONE', 'UP');
 }
 
 export function isChanging(node: NodeView): boolean {

@@ -2,8 +2,7 @@ import { Alert } from '@patternfly/react-core';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { NodeActions } from '../actions/NodeActions';
-import { NO_HEARTBEAT, own } from '../live/cluster';
-import { useLive } from '../live/hooks';
+import { useLive, useStatus } from '../live/hooks';
 import { formatDuration } from '../ui/format';
 import { StateLabel, UnreachableLabel } from '../ui/StateLabel';
 import { sentence } from '../ui/text';
@@ -56,13 +55,16 @@ function Since({ time }: { time: string }) {
 /** Says that a node is down, and what that means for a tab. Shows nothing for other nodes. */
 export function NodeDown({ node, children }: { node: ModuleNode; children: string }) {
   const { t } = useTranslation('module');
-  const reason = useLive(({ cluster }) => own(cluster, node.name)?.reason);
+  const report = useStatus().data?.nodes.find((each) => each.node === node.name);
   if (!node.isDown) return null;
   return (
     <Alert variant="warning" isInline component="p" title={t('nodes.down', { node: node.name })}>
-      {reason === NO_HEARTBEAT && <p>{t('nodes.noHeartbeat')}</p>}
-      {reason && reason !== NO_HEARTBEAT && (
-        <p>{t('nodes.reason', { reason: sentence(reason) })}</p>
+      {report?.silence && (
+        <p>
+          {report.silenceCode
+            ? t(`silence.${report.silenceCode}`, { ns: 'common' })
+            : t('nodes.reason', { reason: sentence(report.silence) })}
+        </p>
       )}
       <p>{children}</p>
     </Alert>

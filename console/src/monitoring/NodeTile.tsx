@@ -6,17 +6,10 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { NodeControls } from '../actions/NodeActions';
 import { modulePath } from '../actions/offers';
-import {
-  isActive,
-  isBehind,
-  isChanging,
-  isIn,
-  type ModuleView,
-  type NodeView,
-} from '../live/moduleView';
+import { isActive, isBehind, isIn, type ModuleView, type NodeView } from '../live/moduleView';
 import { StateLabel, stateName, UnreachableLabel } from '../ui/StateLabel';
 import { Ago } from '../ui/Time';
-import { hasDiverged, numberIn } from './links';
+import { checkersOf, hasDiverged, hasVirtualIps, numberIn } from './links';
 
 const COPIES = ['new', 'good', 'same', 'old', 'mixed'] as const;
 
@@ -151,6 +144,7 @@ function Facts(props: Props) {
           <Share {...props} resource={resource} />
         </Fact>
       ))}
+      <Checkers {...props} />
       {rule && (
         <Fact term={t('node.rule')}>
           {t(`rule.${rule}`, { defaultValue: t('node.ownRule', { rule }) })}
@@ -160,13 +154,33 @@ function Facts(props: Props) {
   );
 }
 
-/** No event reports where an address is: it follows from the role, once that is reached. */
+function Checkers(props: Props) {
+  const { t } = useTranslation('monitoring');
+  const checkers = checkersOf(props.target);
+  if (checkers.length === 0) return null;
+  return (
+    <Fact term={t('node.checkers')}>
+      <div className="sk-checkers">
+        {checkers.map(({ name, isUp }) => (
+          <Label
+            key={name}
+            isCompact
+            variant={isUp ? 'outline' : 'filled'}
+            status={isStale(props) ? undefined : isUp ? 'success' : 'danger'}
+          >
+            {isUp ? name : t('node.checkerDown', { name })}
+          </Label>
+        ))}
+      </div>
+    </Fact>
+  );
+}
+
 function Address({ view, target }: Props) {
   const { t } = useTranslation('monitoring');
-  if (isActive(target)) return <VirtualIps view={view} isLive={!isChanging(target)} />;
-  return (
-    <span className="sk-subtle">{t(target.isReachable ? 'node.notHere' : 'copy.unknown')}</span>
-  );
+  const isHere = hasVirtualIps(target);
+  if (isHere) return <VirtualIps view={view} isLive />;
+  return <span className="sk-subtle">{t(isHere === false ? 'node.notHere' : 'copy.unknown')}</span>;
 }
 
 export function VirtualIps({ view, isLive }: { view: ModuleView; isLive: boolean }) {

@@ -2,15 +2,13 @@ import { Button } from '@patternfly/react-core';
 import InfoIcon from '@patternfly/react-icons/dist/esm/icons/info-circle-icon';
 import { memo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Acknowledge } from '../actions/Acknowledge';
 import { Remedies } from '../actions/Remedies';
-import type { Schema } from '../api/types';
 import { ProblemCode } from '../ui/ProblemCode';
-import { sentence } from '../ui/text';
+import { capitalized, sentence } from '../ui/text';
 import { Time } from '../ui/Time';
 import { ToneIcon } from './ToneIcon';
-import { type Group, groupsOf } from './verdict';
-
-type Matter = Schema<'ClusterStatusFinding'>;
+import { type Group, groupsOf, type Matter } from './verdict';
 
 const SHOWN = 4;
 
@@ -23,8 +21,8 @@ export const Problems = memo(function Problems(props: { matters: Matter[]; isSta
   return (
     <section className="sk-panel sk-problems" aria-label={t('problems.region')}>
       <ul>
-        {(showsAll ? problems : problems.slice(0, SHOWN)).map((group, index) => (
-          <Problem key={index} group={group} isStale={props.isStale} />
+        {(showsAll ? problems : problems.slice(0, SHOWN)).map((group) => (
+          <Problem key={group.cause.id} group={group} isStale={props.isStale} />
         ))}
       </ul>
       {problems.length > SHOWN && (
@@ -56,11 +54,11 @@ function Problem({ group, isStale }: { group: Group; isStale: boolean }) {
           <span>{sentence(cause.title)}</span>{' '}
           <span className="sk-problem__level">{t(`problems.${isStale ? 'stale' : level}`)}</span>
         </h3>
-        <Details matter={cause} isStale={isStale} />
+        <Details matter={cause} group={group} isStale={isStale} />
         {effects.map((effect) => (
           <div key={effect.id} className="sk-problem__effect">
             <h4>{t('problems.effect', { title: sentence(effect.title) })}</h4>
-            <Details matter={effect} isStale={isStale} />
+            <Details matter={effect} group={group} isStale={isStale} />
           </div>
         ))}
       </div>
@@ -68,16 +66,29 @@ function Problem({ group, isStale }: { group: Group; isStale: boolean }) {
   );
 }
 
-function Details({ matter, isStale }: { matter: Matter; isStale: boolean }) {
+function Details({ matter, group, isStale }: { matter: Matter; group: Group; isStale: boolean }) {
   const { t } = useTranslation('monitoring');
+  // An acknowledgement does not cover a warning that is part of an outage.
+  const isWarning = matter.level === 'attention' && group.worst.level !== 'down';
   return (
     <>
       {matter.cause && <p>{matter.cause}</p>}
-      <p className="sk-subtle">
+      <div className="sk-subtle">
         <ProblemCode code={matter.code} manual={matter.manual} /> {t('problems.since')}{' '}
         <Time at={matter.since} />
-      </p>
+        {isWarning && !matter.expected && !isStale && <Acknowledge warning={matter} />}
+      </div>
       {matter.steps.length > 0 && !isStale && <Remedies steps={matter.steps} />}
+      {group.notes
+        .filter(({ item }) => item === matter.id)
+        .map((note) => (
+          <div key={note.id} className="sk-problem__note">
+            <p>
+              {sentence(capitalized(note.what))} {note.cause}
+            </p>
+            {!isStale && <Remedies steps={note.steps} />}
+          </div>
+        ))}
     </>
   );
 }

@@ -1,4 +1,11 @@
-import { isActive, isChanging, isIn, type ModuleView } from '../live/moduleView';
+import {
+  CHECKER,
+  isActive,
+  isChanging,
+  isIn,
+  type ModuleView,
+  type NodeView,
+} from '../live/moduleView';
 import type texts from '../locales/en/monitoring.json';
 import type { Tone } from './summary';
 
@@ -31,7 +38,9 @@ export function replicationOf({ nodes, report }: ModuleView): Replication {
   const { node: source, resources } = primary;
   if (resources['rfs.degraded'] === 'up') return { key: 'failed', tone: 'danger' };
   if (isIn(primary, 'ALONE') && isIn(peer, 'SECOND Transient')) {
-    const percent = numberIn(resources['rfs.rei_progress']);
+    // A running resync reports at most 99 %, so 100 % is left over from the previous one.
+    const progress = numberIn(resources['rfs.rei_progress']);
+    const percent = progress === 100 ? undefined : progress;
     const secondsLeft = numberIn(resources['rfs.rei_eta']);
     return { key: 'resync', tone: 'info', source, percent, secondsLeft };
   }
@@ -54,6 +63,26 @@ export function hasDiverged({ nodes }: ModuleView): boolean {
       ['ALONE', 'WAIT', 'STOP'].includes(report.state),
   );
   return claims.length > 1;
+}
+
+/** Undefined if the node does not report it. A stopped module's resources are out of date. */
+export function hasVirtualIps(node: NodeView): boolean | undefined {
+  if (isIn(node, 'STOP')) return false;
+  const value = node.resources['vip.assigned'];
+  return node.isReachable && value ? value === 'yes' : undefined;
+}
+
+/** The checkers that are active on a node, the failing ones first. */
+export function checkersOf(node: NodeView): { name: string; isUp: boolean }[] {
+  if (!node.isReachable || isIn(node, 'STOP')) return [];
+  const names = Object.keys(node.resources)
+    .filter((name) => CHECKER.test(name))
+    .sort();
+  return ['down', 'up'].flatMap((value) =>
+    names
+      .filter((name) => node.resources[name] === value)
+      .map((name) => ({ name, isUp: value === 'up' })),
+  );
 }
 
 export interface Heartbeat {

@@ -1,46 +1,65 @@
-import type { Schema } from '../api/types';
 import { expect, test } from 'vitest';
-import { example } from '../live/moduleView.fixture';
-import { hasDiverged, heartbeatOf, replicationOf } from './links';
+import { example, matter } from '../live/moduleView.fixture';
+import { checkersOf, hasDiverged, hasVirtualIps, heartbeatOf, replicationOf } from './links';
 import { summaryOf } from './summary';
-import { disagreementsOf, groupsOf, verdictOf } from './verdict';
+import { groupsOf, type Matter, verdictOf } from './verdict';
 
 const mirror = (...sides: Parameters<typeof example>[1][]) => example('mirror', ...sides);
 
-function matter(code: string, others: Partial<Schema<'ClusterStatusFinding'>> = {}) {
-  const texts = { what: '', cause: '', title: code, manual: '', since: '', severity: '' };
-  const subject = { id: code, code, module: '', node: '', item: '' };
-  return {
-    ...texts,
-    ...subject,
-    level: 'attention',
-    steps: [],
-    parameters: {},
-    expected: false,
-    ...others,
-  };
+function verdictWith(...matters: Matter[]) {
+  const { status } = mirror('PRIM Ready', 'SECOND Ready');
+  return verdictOf({ ...status, level: matters[0]?.level ?? 'well', matters }, false);
 }
 
-function verdict({ status, view }: ReturnType<typeof example>, isStale = false) {
-  return verdictOf({ status, modules: [view], disagreements: disagreementsOf(view), isStale }).key;
-}
-
-test('all is well only while the report is current', () => {
-  expect(verdict(mirror('PRIM Ready', 'SECOND Ready'))).toBe('well');
-  expect(verdict(mirror('PRIM Ready', 'SECOND Ready'), true)).toBe('stale');
-  const overtaken = { state: 'STOP NotReady', reported: 'SECOND Ready' };
-  expect(verdict(mirror('PRIM Ready', overtaken))).toBe('checking');
-  expect(verdict(mirror('PRIM Ready', { state: 'SECOND Ready', link: 'cut off' }))).toBe('silent');
+test('all is well only while the connection is current', () => {
+  expect(verdictWith().key).toBe('well');
+  expect(verdictOf(mirror('PRIM Ready', 'SECOND Ready').status, true).key).toBe('stale');
 });
 
-test('a module is not down if the events already show its new primary', () => {
-  const between = (state: string) => {
-    const facts = mirror('SECOND Ready', { state, reported: 'SECOND Ready' });
-    const matters = [matter('TAKING_OVER', { level: 'down', module: 'db' })];
-    return verdict({ ...facts, status: { ...facts.status, level: 'down', matters } });
-  };
-  expect(between('SECOND Ready')).toBe('down');
-  expect(between('PRIM Ready')).toBe('checking');
+test('a problem needs no code in the console, and counts once with its consequences', () => {
+  const cause = matter('NEW_CODE');
+  const effect = matter('NEW_EFFECT', { causedBy: cause.id, title: 'db is on fire' });
+  expect(verdictWith(cause, effect)).toMatchObject({ key: 'attention', count: 1 });
+  expect(verdictWith({ ...effect, level: 'down' }, cause)).toMatchObject({
+    tone: 'danger',
+    title: effect.title,
+  });
+});
+
+test('a requested transition is no alarm', () => {
+  expect(verdictWith(matter('TAKING_OVER', { level: 'down', expected: true })).tone).toBe('info');
+  expect(summaryOf(mirror('SECOND Ready', 'SECOND Ready').view).tone).toBe('info');
+});
+
+test('the virtual IP address is where a node reports it', () => {
+  const has = (state: string, value: string) => ({ state, resources: { 'vip.assigned': value } });
+  const { view } = mirror(
+    has('PRIM Ready', 'no'),
+    has('SECOND Transient', 'yes'),
+    has('STOP NotReady', 'yes'),
+    'PRIM Ready',
+  );
+  expect(view.nodes.map(hasVirtualIps)).toEqual([false, true, false, undefined]);
+});
+
+test('a card lists the active checkers, the failing ones first', () => {
+  const resources = { 'ping.a': 'up', 'tcp.b': 'down', 'tcp.c': 'init', 'heartbeat.a': 'up' };
+  const { view } = mirror(
+    { state: 'ALONE Ready', resources },
+    { state: 'STOP NotReady', resources },
+  );
+  expect(view.nodes.map((node) => checkersOf(node).map(({ name }) => name))).toEqual([
+    ['tcp.b', 'ping.a'],
+    [],
+  ]);
+});
+
+test('a resync does not begin with the 100 % of the previous one', () => {
+  const { view } = mirror('SECOND Transient', {
+    state: 'ALONE Ready',
+    resources: { 'rfs.rei_progress': '100%' },
+  });
+  expect(replicationOf(view).percent).toBeUndefined();
 });
 
 test('a failed start script shows on the card', () => {
@@ -51,19 +70,12 @@ test('a failed start script shows on the card', () => {
   }
 });
 
-test('a module that was running on a lost node is the headline', () => {
-  expect(verdict(example('light', { state: 'UP Ready', link: 'lost' }))).toBe('maybeDown');
+test('a card does not take the last state of a lost node for the current one', () => {
   const stopped = example('light', { state: 'STOP NotReady', link: 'lost' });
-  expect(verdict(stopped)).toBe('silent');
   expect(summaryOf(stopped.view).key).toBe('stoppedWhenLost');
-});
-
-test('a disagreement is the headline, but a last known state is none', () => {
-  const deaf = { state: 'ALONE Ready', resources: { 'state.remote': 'UNKNOWN Unknown' } };
-  expect(verdict(mirror(deaf, 'WAIT NotReady'))).toBe('disagreement');
-  expect(verdict(mirror(deaf, deaf))).toBe('splitBrain');
-  expect(disagreementsOf(mirror(deaf, 'STOP NotReady').view)).toEqual([]);
-  expect(summaryOf(mirror(deaf, { state: 'PRIM Ready', link: 'lost' }).view)).toMatchObject({
+  expect(
+    summaryOf(mirror('ALONE Ready', { state: 'PRIM Ready', link: 'lost' }).view),
+  ).toMatchObject({
     key: 'peerUnreachable',
     active: ['node1'],
   });
@@ -107,16 +119,8 @@ test('a heartbeat is judged by both nodes, unless one is stopped', () => {
 });
 
 test('a missing module is a step of the setup, unless there is a real problem too', () => {
-  const { status } = mirror('STOP NotReady', 'STOP NotReady');
   const problem = matter('NODE_UNREACHABLE');
-  const setup = matter('NO_MODULE');
-  const verdictWith = (...matters: typeof status.matters) =>
-    verdictOf({
-      status: { ...status, level: 'attention', modules: [], matters },
-      modules: [],
-      disagreements: [],
-      isStale: false,
-    });
+  const setup = matter('NO_MODULE', { expected: true });
   expect(verdictWith(setup).key).toBe('setup');
   expect(verdictWith(setup, problem)).toMatchObject({ key: 'attention', count: 1 });
   expect(verdictWith(matter('RESYNCING', { expected: true })).key).toBe('planned');
@@ -125,5 +129,8 @@ test('a missing module is a step of the setup, unless there is a real problem to
 test('a consequence is listed under its cause, and gives the group its level', () => {
   const cause = matter('CHECKER_DOWN');
   const effect = matter('MIRROR_STOPPED', { level: 'down', causedBy: cause.id });
-  expect(groupsOf([effect, cause])).toEqual([{ cause, effects: [effect], worst: effect }]);
+  const note = matter('ACKNOWLEDGED', { level: 'well', item: cause.id });
+  expect(groupsOf([effect, note, cause])).toEqual([
+    { cause, effects: [effect], worst: effect, notes: [note] },
+  ]);
 });

@@ -43,8 +43,10 @@ function withoutActiveNode(view: ModuleView): Choice {
     return wasStopped ? ['stoppedWhenLost', 'unknown'] : ['unknown', 'danger'];
   }
   if (needsFirstStart(view)) return ['neverStarted', 'neutral'];
-  const isMeant = view.level !== 'down' && view.nodes.every((each) => isIn(each, 'STOP'));
-  if (!isMeant) return ['down', 'danger'];
+  if (view.level === 'down') return ['down', 'danger'];
+  if (!view.nodes.every((each) => isIn(each, 'STOP'))) {
+    return view.level === 'well' ? ['changing', 'info'] : ['down', 'danger'];
+  }
   return [view.nodes.length > 1 ? 'stopped' : 'stoppedAlone', 'neutral'];
 }
 

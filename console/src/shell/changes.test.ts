@@ -4,7 +4,7 @@ import { changesBetween } from './changes';
 
 function cluster(state: string, link = 'CONNECTED'): LiveCluster {
   const db = { state, since: '', resources: {} };
-  return { node1: { link, reason: '', since: '', modules: { db } } };
+  return { node1: { link, since: '', modules: { db } } };
 }
 
 test('reports a new state, but neither the first values nor a transition', () => {

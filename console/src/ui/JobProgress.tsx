@@ -1,16 +1,9 @@
 import { ExpandableSection, List, ListItem, Progress } from '@patternfly/react-core';
-import i18next from 'i18next';
 import { useTranslation } from 'react-i18next';
 import type { Job } from '../api/jobs';
 import { formatDuration } from './format';
 import { Output } from './Output';
 import { stateName } from './StateLabel';
-
-/** A step such as "notes is PRIM Transient" names the state as the rest of the console does. */
-function inWords(step: string): string {
-  const [, module, state] = /^(\S+) is ([A-Z]+ (?:Ready|NotReady|Transient))$/.exec(step) ?? [];
-  return state ? i18next.t('moduleState', { module, state: stateName(state) }) : step;
-}
 
 /** The steps, progress and output of a job so far. */
 export function JobProgress({ job }: { job: Job }) {
@@ -22,13 +15,17 @@ export function JobProgress({ job }: { job: Job }) {
       <List isPlain aria-live="polite">
         {job.steps.map((step, index) => (
           <ListItem key={index}>
-            {step.warning ? t('warning', { text: step.text }) : inWords(step.text)}
+            {step.warning
+              ? t('warning', { text: step.text })
+              : step.state
+                ? t('moduleState', { module: job.job.module, state: stateName(step.state) })
+                : step.text}
           </ListItem>
         ))}
       </List>
       {progress && job.job.state === 'RUNNING' && (
         <Progress
-          title={progress.task}
+          title={t(`task.${progress.task}`, { defaultValue: progress.task })}
           value={progress.total > 0 ? (100 * progress.done) / progress.total : 0}
           helperText={secondsLeft >= 0 && t('timeLeft', { time: formatDuration(secondsLeft) })}
         />

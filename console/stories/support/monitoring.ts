@@ -17,6 +17,20 @@ export async function verdictIs(page: Page, text: string | RegExp): Promise<void
   await expect(headline).toHaveText(text, { timeout: TRANSITION });
 }
 
+/** Returns a function that lists the problems behind each yellow or red headline from now on. */
+export async function watchAlarms(page: Page): Promise<() => Promise<string[]>> {
+  const seen = await page.evaluateHandle(() => {
+    const alarms = new Set<string>();
+    new MutationObserver(() => {
+      if (document.querySelector('.sk-verdict:is([data-tone=warning], [data-tone=danger])')) {
+        alarms.add(document.querySelector('.sk-problems')?.textContent ?? '');
+      }
+    }).observe(document.body, { subtree: true, childList: true, attributes: true });
+    return alarms;
+  });
+  return () => seen.evaluate((alarms) => [...alarms]);
+}
+
 /** Opens the dialog of an action from the menu of a node or module. */
 export async function choose(owner: Locator, action: string): Promise<Locator> {
   await owner

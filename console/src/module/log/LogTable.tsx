@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Time } from '../../ui/Time';
 import { DataTable } from '../DataTable';
-import { failedScript, type LogLine } from './log';
+import { type LogLine, SCRIPT_FAILURES } from './log';
 
 const COLORS = {
   C: 'red',
@@ -36,7 +36,7 @@ export function LogTable({ lines, selected, onSelect }: Props) {
       columns={[t('column.date'), t('column.origin'), t('column.type'), t('column.message')]}
     >
       <Tbody>
-        {lines.map(({ id, time, origin, level, text }) => (
+        {lines.map(({ id, time, origin, level, key, text }) => (
           <Tr key={id} aria-current={id === selected || undefined} onClick={() => onSelect(id)}>
             <Td>
               <Button variant="link" isInline>
@@ -48,7 +48,7 @@ export function LogTable({ lines, selected, onSelect }: Props) {
               <Label
                 isCompact
                 color={COLORS[level]}
-                status={failedScript(text) ? 'warning' : undefined}
+                status={SCRIPT_FAILURES.includes(key) ? 'warning' : undefined}
               >
                 {t(`log.level.${level}`)}
               </Label>

@@ -44,13 +44,12 @@ test('a time survives its field in both time zones', () => {
 });
 
 test('the failure of a script leads to the output of its last run', () => {
-  const earlier = ['checker', 'stop_prim "force"', 'stop_prim'].map((script, index) => ({
+  const earlier = ['checker', 'stop_prim', 'stop_prim'].map((script, index) => ({
     ...line(3 - index, 'S'),
-    text: `Script ${script} > userlog.ulog`,
+    script,
   }));
-  const startOf = (text: string) => scriptStartOf({ ...line(4), text }, earlier)?.id;
-  expect(startOf('Script stop_prim exited with 1')).toBe(2);
-  expect(startOf('Script stop_prim "force" killed after 300 s (forcestoptimeout)')).toBe(2);
-  expect(startOf('Script start_prim exited with 1')).toBeUndefined();
-  expect(startOf('Local state PRIM Ready')).toBeUndefined();
+  const startOf = (script?: string) => scriptStartOf({ ...line(4), script }, earlier)?.id;
+  expect(startOf('stop_prim')).toBe(2);
+  expect(startOf('start_prim')).toBeUndefined();
+  expect(startOf()).toBeUndefined();
 });

@@ -62,15 +62,12 @@ export function fromField(value: string, utc: boolean): string {
   return value && !Number.isNaN(time.getTime()) ? time.toISOString().slice(0, 19) + 'Z' : '';
 }
 
-/** The name of the script whose failure a message reports, if any. */
-export function failedScript(text: string): string | undefined {
-  return /^Script (\S+) .*(exited with|killed after) /.exec(text)?.[1];
-}
+/** The keys of the messages that a script has failed or was killed. */
+export const SCRIPT_FAILURES = [900, 901];
 
 /** The line that began the script which this line is about, if any. Only that one has the output. */
 export function scriptStartOf(line: LogLine, earlier: LogLine[]): LogLine | undefined {
   if (line.level === 'S') return line;
-  const script = failedScript(line.text);
-  if (script === undefined) return undefined;
-  return earlier.find(({ level, text }) => level === 'S' && text.split(' ')[1] === script);
+  if (line.script === undefined) return undefined;
+  return earlier.find(({ level, script }) => level === 'S' && script === line.script);
 }

@@ -7,6 +7,7 @@ const NAMED = {
   state_local: 'status',
   state_remote: 'status',
   state_obstacle: 'status',
+  vip_assigned: 'status',
   rfs_uptodate: 'status',
   rfs_degraded: 'status',
   rfs_reintegre_failed: 'status',

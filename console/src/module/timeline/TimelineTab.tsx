@@ -76,13 +76,15 @@ export function TimelineTab() {
 
 function Caveats({ timeline }: { timeline: Schema<'Timeline'> }) {
   const { t } = useTranslation('module');
-  const { via } = useTab();
+  const { via, nodes } = useTab();
   const look = { variant: 'warning', isInline: true, component: 'p' } as const;
   return (
     <>
       {timeline.missing.map(({ node, reason }) => (
         <Alert key={node} {...look} title={t('timeline.missing', { node })}>
-          {t('nodes.reason', { reason: sentence(reason) })}
+          {nodes.some(({ name, isDown }) => name === node && isDown)
+            ? t('nodes.down', { node })
+            : t('nodes.reason', { reason: sentence(reason) })}
         </Alert>
       ))}
       {skewedClocks(timeline).map(({ node, offsetMillis }) => (

@@ -5,7 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { formatTime } from '../../ui/format';
 import { timeZone } from '../../ui/preferences';
-import { StateLabel, stateName } from '../../ui/StateLabel';
+import { StateLabel, stateName, UnreachableLabel } from '../../ui/StateLabel';
 import { DataTable } from '../DataTable';
 import { logPath } from '../paths';
 import { useTab } from '../tab';
@@ -51,11 +51,26 @@ export function TimelineTable({ changes }: { changes: Change[] }) {
   );
 }
 
+/** The end of a node's role, which only its peer has recorded. */
+function Loss({ change, peer, column }: { change: Change; peer: string; column: string }) {
+  const { t } = useTranslation('module');
+  const { module } = useTab();
+  return (
+    <div className="sk-module-row">
+      <strong className={column ? 'sk-timeline-node' : undefined}>{change.node}</strong>
+      <span className="sk-timeline-state">
+        <UnreachableLabel />
+      </span>
+      <Link to={logPath(module, peer, change)}>{t('timeline.lost', { peer })}</Link>
+    </div>
+  );
+}
+
 function Row({ change, columns }: { change: Change; columns: string[] }) {
   const { t } = useTranslation('module');
   const { module } = useTab();
   const [isOpen, setOpen] = useState(false);
-  const { node, state } = change;
+  const { node, state, lostBy } = change;
   const time = formatTime(change.time, timeZone.useValue() === 'utc', true).slice(11);
   const cell = (column: string) => (
     <div className="sk-module-row">
@@ -86,7 +101,10 @@ function Row({ change, columns }: { change: Change; columns: string[] }) {
           <time>{time}</time>
         </Td>
         {columns.map((column) => (
-          <Td key={column}>{(column === node || !column) && cell(column)}</Td>
+          <Td key={column}>
+            {(column === node || !column) &&
+              (lostBy ? <Loss change={change} peer={lostBy} column={column} /> : cell(column))}
+          </Td>
         ))}
       </Tr>
       {isOpen && (
