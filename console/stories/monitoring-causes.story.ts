@@ -68,10 +68,10 @@ test('an outage names the checker that caused it', async ({ page }) => {
   await openConsole(page, node1);
   await verdictIs(page, /no node is primary/);
   const outage = problemsOf(page).getByRole('listitem').first();
-  await expect(outage).toContainText(/checker tcp.typo fails on node1.*3 of its 3.*As a result/);
+  await expect(outage).toContainText(/checker tcp.typo fails on node1.*3 of its 3.*Consequence/);
   await expect(outage.getByRole('link', { name: 'Show the log of node1' })).toBeVisible();
   await page.goto(node1.url('/monitoring', 'fr'));
-  await expect(outage).toContainText(/tcp.typo.*En conséquence/);
+  await expect(outage).toContainText(/tcp.typo.*Conséquence/);
   await review(page, 'outage-french');
   await expect(problemsOf(page)).not.toContainText(ENGLISH);
 });
@@ -126,13 +126,15 @@ test('a failover is one problem, and remains in the notices and the timeline', a
   await expect(problemsOf(french)).toContainText('FAILOVER_DONE');
   await expect(problemsOf(french)).not.toContainText(ENGLISH);
   await french.close();
-  expect.soft((await alarms()).filter((text) => text.includes('SPLIT_BRAIN'))).toEqual([]);
+  const seen = (await alarms()).join();
+  expect(seen).toMatch(/failover in \d+ s/);
+  expect(seen).not.toContain('SPLIT_BRAIN');
   await review(page, 'failover-done');
 
   await node1.powerOn();
   await page.goto(node2.url('/monitoring/modules/notes/timeline'));
   await expect(page.locator('.sk-timeline')).toContainText(
-    /node2Primary, alone.*node1UnreachableNo heartbeat on node2.*node1Primary \(PRIM\)/,
+    /node2Primary, alone.*node1UnreachableNo heartbeat on node2.*node1Primary/,
     SLOW,
   );
   await review(page, 'failover-timeline');

@@ -1,5 +1,5 @@
 import { expect, openConsole, openLab, review, test } from './support';
-import { choose, confirm, shows, tile, verdictIs } from './support/monitoring';
+import { choose, confirm, shows, tile, verdictIs, watchAlarms } from './support/monitoring';
 
 const lab = openLab('cluster');
 const { node1, node2 } = lab;
@@ -23,11 +23,13 @@ test('a cluster without modules shows the next step', async ({ page }) => {
 test('a light module of another node is started', async ({ page }) => {
   await addLightModule('reports');
   await openConsole(page, node1);
+  const alarms = await watchAlarms(page);
   await choose(tile(page, node2, 'reports'), 'Start on node2');
   await confirm(page, 'Start on node2');
   await shows(page, node2, 'UP Ready', 'reports');
   expect(await node2.state('reports')).toBe('UP Ready');
   await verdictIs(page, 'All is well.');
+  expect(await alarms()).toEqual([]);
   await review(page, 'monitoring-light');
 });
 

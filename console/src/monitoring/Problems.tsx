@@ -57,7 +57,12 @@ function Problem({ group, isStale }: { group: Group; isStale: boolean }) {
         <Details matter={cause} group={group} isStale={isStale} />
         {effects.map((effect) => (
           <div key={effect.id} className="sk-problem__effect">
-            <h4>{t('problems.effect', { title: sentence(effect.title) })}</h4>
+            <h4>
+              {t('problems.effect', {
+                subject: effect.module || effect.node,
+                what: sentence(effect.what),
+              })}
+            </h4>
             <Details matter={effect} group={group} isStale={isStale} />
           </div>
         ))}

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { Schema } from '../api/types';
 import { useLive, useStatus } from '../live/hooks';
-import { isActive, type ModuleView, nodeNames } from '../live/moduleView';
+import { isActive, isChanging, type ModuleView, nodeNames } from '../live/moduleView';
 import { formatDuration, formatList } from '../ui/format';
 import { sentence } from '../ui/text';
 import { useNow } from '../ui/Time';
@@ -50,7 +50,11 @@ function Whereabouts({ status, modules }: Props) {
   const { t } = useTranslation('monitoring');
   const running = modules.map(({ module, nodes, report, hasFailedStart }) => ({
     module,
-    hasFailedStart,
+    how: hasFailedStart
+      ? ('startedOn' as const)
+      : nodes.filter(isActive).every(isChanging)
+        ? ('changingOn' as const)
+        : ('runsOn' as const),
     nodes: report?.serving ?? nodeNames(nodes.filter(isActive)),
   }));
   const heard = status.nodes.filter((each) => each.heard).length;
@@ -63,9 +67,9 @@ function Whereabouts({ status, modules }: Props) {
             total: modules.length,
           }),
         ]
-      : running.map(({ module, nodes, hasFailedStart }) =>
+      : running.map(({ module, nodes, how }) =>
           nodes.length > 0
-            ? t(hasFailedStart ? 'verdict.startedOn' : 'verdict.runsOn', {
+            ? t(`verdict.${how}`, {
                 module,
                 nodes: formatList(nodes),
               })
