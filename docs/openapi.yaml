@@ -8104,6 +8104,11 @@ components:
           type: boolean
         silence:
           type: string
+        silenceCode:
+          type: string
+          enum:
+          - NO_HEARTBEAT
+          - OTHER_CLUSTER
       required:
       - node
       - heard
@@ -8701,6 +8706,8 @@ components:
           type: boolean
         text:
           type: string
+        state:
+          type: string
       required:
       - time
       - warning
@@ -8937,6 +8944,8 @@ components:
           type: integer
           format: int64
         text:
+          type: string
+        script:
           type: string
       required:
       - id
@@ -10121,6 +10130,8 @@ components:
         cause:
           type: integer
           format: int64
+        lostBy:
+          type: string
       required:
       - time
       - node

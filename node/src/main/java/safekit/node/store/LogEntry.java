@@ -3,6 +3,7 @@ package safekit.node.store;
 import safekit.api.monitoring.LogMessage;
 import safekit.core.message.LogLine;
 import safekit.core.message.Message;
+import safekit.core.script.Userlog;
 
 /**
  * A line of the module log as stored.
@@ -27,6 +28,7 @@ public record LogEntry(long id, long dateMicros, LogLine line, long cause) {
                 line.origin(),
                 line.key(),
                 cause == 0 ? null : cause,
-                line.text());
+                line.text(),
+                Userlog.scriptOf(line));
     }
 }
