@@ -4001,6 +4001,12 @@ paths:
                 peer:
                   type: string
                   description: The other node of a mirror, in a cluster of more than two nodes
+                strict:
+                  type: boolean
+                  description: Refuse a change that is likely to cause an outage; the default at a terminal
+                force:
+                  type: boolean
+                  description: Only warn of a change that is likely to cause an outage
                 expect:
                   type: string
                   description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
@@ -4066,6 +4072,12 @@ paths:
             schema:
               type: object
               properties:
+                strict:
+                  type: boolean
+                  description: Refuse a change that is likely to cause an outage; the default at a terminal
+                force:
+                  type: boolean
+                  description: Only warn of a change that is likely to cause an outage
                 nodes:
                   type: string
                   default: '*'
@@ -5286,6 +5298,18 @@ paths:
                   type: string
                   contentEncoding: base64
                   description: The text to check instead of the edited file, at most 512 KiB
+                scripts:
+                  type: array
+                  items:
+                    type: string
+                  description: 'Unsaved files of bin to assume: NAME:BASE64, or NAME:- for a deleted one'
+                language:
+                  type: string
+                  enum:
+                  - en
+                  - fr
+                  default: en
+                  description: The language of the findings about checkers, services and addresses in use
               additionalProperties: false
             example: {}
           application/octet-stream: {}
@@ -5334,6 +5358,18 @@ paths:
                   - new
                   - none
                   description: Assume that module genkey (new) or module delkey (none) has run
+                scripts:
+                  type: array
+                  items:
+                    type: string
+                  description: 'Unsaved files of bin to assume: NAME:BASE64, or NAME:- for a deleted one'
+                language:
+                  type: string
+                  enum:
+                  - en
+                  - fr
+                  default: en
+                  description: The language of the findings about checkers, services and addresses in use
                 nodes:
                   type: string
                   default: '*'
@@ -7955,6 +7991,12 @@ components:
           type: string
         correction:
           type: string
+        code:
+          type: string
+        subject:
+          type: string
+        risk:
+          type: boolean
       required:
       - severity
       - line
@@ -8767,6 +8809,25 @@ components:
       required:
       - validation
       - nodes
+    ModuleImpactChange:
+      type: object
+      properties:
+        path:
+          type: string
+        before:
+          type: string
+        after:
+          type: string
+        live:
+          type: boolean
+        text:
+          type: string
+      required:
+      - path
+      - before
+      - after
+      - live
+      - text
     ModuleImpactNode:
       type: object
       properties:
@@ -8803,6 +8864,10 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/ConfigFinding'
+        changes:
+          type: array
+          items:
+            $ref: '#/components/schemas/ModuleImpactChange'
       required:
       - node
       - reachable

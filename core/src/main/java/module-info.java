@@ -24,6 +24,7 @@ module safekit.core {
     exports safekit.core.config.module.network;
     exports safekit.core.config.module.replication;
     exports safekit.core.config.module.service;
+    exports safekit.core.config.risk;
     exports safekit.core.config.xml;
     exports safekit.core.config;
     exports safekit.core.delivery;

@@ -25,6 +25,7 @@ module safekit.node {
     exports safekit.node.local;
     exports safekit.node.member;
     exports safekit.node.order;
+    exports safekit.node.probe;
     exports safekit.node.problem;
     exports safekit.node.script;
     exports safekit.node.setup;

@@ -27,6 +27,8 @@ public final class DeliveryOperations {
             Parameter.anyText("giver")
                     .described(
                             "the coordinating node; empty for the same node, absent in old releases");
+    public static final Parameter<Boolean> STRICT =
+            Parameter.flag("strict").described("refuse a risky change");
     public static final Parameter<Boolean> MISSED =
             Parameter.flag("missed").described("the node is fetching a version that it missed");
     public static final Parameter<byte[]> DATA =
@@ -72,7 +74,7 @@ public final class DeliveryOperations {
     public static final Operation<Done> CHECK =
             SUBJECT.action("delivery check", Role.ADMIN)
                     .summary("unpack and check the received configuration")
-                    .with(MODULE, DELIVERY, VERSION, SENDER, MODULE_ID, KEY)
+                    .with(MODULE, DELIVERY, VERSION, SENDER, MODULE_ID, KEY, STRICT)
                     .is(Trait.PEER, Trait.UNAUDITED, Trait.COORDINATES_NODES)
                     .add();
 

@@ -1,5 +1,6 @@
 package safekit.api.catalog;
 
+import java.util.List;
 import safekit.api.Common;
 import safekit.api.Operation;
 import safekit.api.Operation.Group;
@@ -49,6 +50,20 @@ public final class DraftOperations {
                     .asOption("--key")
                     .described("assume that module genkey (new) or module delkey (none) has run");
 
+    public static final Parameter<List<String>> SCRIPTS =
+            Parameter.list("scripts")
+                    .described(
+                            "unsaved files of bin to assume: NAME:BASE64, or NAME:- for a deleted one");
+
+    public static final Parameter<String> LANGUAGE =
+            Parameter.choice("language", "en", "fr")
+                    .withDefault("en")
+                    .described(
+                            "the language of the findings about checkers, services and addresses in use");
+
+    /** Between daemons: the change includes a start script. */
+    public static final Parameter<Boolean> START_SCRIPTS = Parameter.flag("startscripts");
+
     /** Between daemons: the module's id on the sender. */
     public static final Parameter<Integer> MODULE_ID = Parameter.number("id").required();
 
@@ -63,7 +78,7 @@ public final class DraftOperations {
                     .summary("list the errors and warnings of a userconfig.xml")
                     .description(
                             "Unlike confcheck, it runs no script and does not try the load-balancing rules in the kernel. The exit code is 1 if there is an error.")
-                    .with(Common.MODULE, SOURCE, CONTENT)
+                    .with(Common.MODULE, SOURCE, CONTENT, SCRIPTS, LANGUAGE)
                     .is(Trait.USES_ENVIRONMENT)
                     .example(
                             "safekit module validate -m db --from new.xml",
@@ -75,7 +90,7 @@ public final class DraftOperations {
                     .summary("show what applying a module's configuration would interrupt")
                     .description(
                             "By default it asks the two nodes of a mirror, or else all nodes; -H selects the nodes. The exit code is 1 if the configuration has an error on this node.")
-                    .with(Common.MODULE, SOURCE, CONTENT, KEY)
+                    .with(Common.MODULE, SOURCE, CONTENT, KEY, SCRIPTS, LANGUAGE)
                     .is(Trait.USES_ENVIRONMENT, Trait.COORDINATES_NODES)
                     .example("safekit module impact -m db", "see whether the edits need a stop")
                     .add();
@@ -149,7 +164,14 @@ public final class DraftOperations {
     public static final Operation<ModuleImpact.Node> MODULE_IMPACT_HERE =
             SUBJECT.query("impact module", Role.ADMIN, ModuleImpact.Node.class)
                     .summary("report what another node's userconfig.xml would do on this node")
-                    .with(Common.MODULE, CONTENT.required(), MODULE_ID, KEY_SIGNATURE, SIGNATURE)
+                    .with(
+                            Common.MODULE,
+                            CONTENT.required(),
+                            MODULE_ID,
+                            KEY_SIGNATURE,
+                            SIGNATURE,
+                            START_SCRIPTS,
+                            LANGUAGE)
                     .is(Trait.PEER)
                     .add();
 

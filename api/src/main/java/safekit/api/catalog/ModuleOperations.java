@@ -3,6 +3,7 @@ package safekit.api.catalog;
 import static safekit.api.Common.MODULE;
 import static safekit.api.Common.OPTIONAL_MODULE;
 
+import safekit.api.Arguments;
 import safekit.api.Common;
 import safekit.api.Done;
 import safekit.api.Operation;
@@ -49,6 +50,15 @@ public final class ModuleOperations {
                     .described("a name from module templates, for callers that cannot give paths");
     public static final Parameter<byte[]> UPLOAD =
             Parameter.bytes("content").described("the content of the .safe file, at most 512 KiB");
+    public static final Parameter<Boolean> STRICT =
+            Parameter.flag("strict")
+                    .asOption("--strict")
+                    .described(
+                            "refuse a change that is likely to cause an outage; the default at a terminal");
+    public static final Parameter<Boolean> FORCE =
+            Parameter.flag("force")
+                    .asOption("--force")
+                    .described("only warn of a change that is likely to cause an outage");
     public static final Parameter<String> PEER =
             Parameter.text("peer")
                     .asOption("--peer", "node")
@@ -139,7 +149,7 @@ public final class ModuleOperations {
     public static final Operation<Done> CONFIG =
             SUBJECT.action("config", Role.ADMIN)
                     .summary("apply a module's configuration on this node")
-                    .with(MODULE, PEER)
+                    .with(MODULE, PEER, STRICT, FORCE)
                     .withAuthor()
                     .is(Trait.USES_ENVIRONMENT)
                     .description(
@@ -151,7 +161,7 @@ public final class ModuleOperations {
     public static final Operation<ExportedModule> EXPORT =
             SUBJECT.action("-E", Role.ADMIN, ExportedModule.class)
                     .summary("after -H: copy a module's configuration to these nodes and apply it")
-                    .with(EXPORTED)
+                    .with(EXPORTED, STRICT, FORCE)
                     .is(Trait.EVERYDAY, Trait.COORDINATES_NODES, Trait.USES_ENVIRONMENT)
                     .description(
                             "The nodes get the files as they are edited on this node, with the module's id and key. Either all of them apply the configuration or none does. A node that is offline fetches it when it returns.")
@@ -218,4 +228,12 @@ public final class ModuleOperations {
                     .add();
 
     private ModuleOperations() {}
+
+    /**
+     * Whether {@code config} or {@code -E} refuses a risky change. Scripts must ask for that,
+     * because released versions apply it.
+     */
+    public static boolean isStrict(Arguments<?> arguments) {
+        return !arguments.has(FORCE) && (arguments.has(STRICT) || arguments.has(Common.TERMINAL));
+    }
 }

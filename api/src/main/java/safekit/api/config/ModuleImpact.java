@@ -4,6 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Printer;
 import safekit.api.Result;
+import safekit.core.config.module.StaticChange;
 
 /**
  * What applying a userconfig.xml would do.
@@ -37,6 +38,22 @@ public record ModuleImpact(Validation validation, List<Node> nodes) implements R
     }
 
     /**
+     * A changed setting.
+     *
+     * @param path such as {@code safe/service/rfs@async}
+     * @param before empty if the setting is added
+     * @param after empty if it is removed
+     * @param live whether it needs no stop
+     * @param text its entry in {@code liveChanges} or {@code reasons}
+     */
+    public record Change(String path, String before, String after, boolean live, String text) {
+        public static Change of(StaticChange change, boolean live) {
+            return new Change(
+                    change.path(), change.before(), change.after(), live, change.sentence());
+        }
+    }
+
+    /**
      * One node.
      *
      * @param state such as {@code PRIM Ready}; null unless the module is configured there
@@ -44,6 +61,7 @@ public record ModuleImpact(Validation validation, List<Node> nodes) implements R
      * @param liveChanges the changes that need no stop, such as those of checkers
      * @param resetSwitches which of failover, checker and errd an administrator has switched;
      *     applying resets them
+     * @param changes of a running module; absent in the answer of an older version
      */
     public record Node(
             String node,
@@ -53,7 +71,8 @@ public record ModuleImpact(Validation validation, List<Node> nodes) implements R
             List<String> reasons,
             List<String> liveChanges,
             List<String> resetSwitches,
-            List<ConfigFinding> findings)
+            List<ConfigFinding> findings,
+            @Nullable List<Change> changes)
             implements Result {
         public static Node unknown(String node, boolean reachable, String why) {
             return new Node(
@@ -62,6 +81,7 @@ public record ModuleImpact(Validation validation, List<Node> nodes) implements R
                     null,
                     Effect.UNKNOWN,
                     List.of(why),
+                    List.of(),
                     List.of(),
                     List.of(),
                     List.of());

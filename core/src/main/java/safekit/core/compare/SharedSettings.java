@@ -22,6 +22,8 @@ import safekit.core.config.module.replication.Rfs;
  * The settings that a module must have alike on all its nodes, as short texts that people can read.
  */
 public final class SharedSettings {
+    private static final String ADDRESSES = "virtual addresses";
+
     /**
      * The name of the setting that says how messages are sealed. Its value never contains the key
      * itself.
@@ -79,7 +81,7 @@ public final class SharedSettings {
         }
         VirtualIp vip = config.vip();
         if (vip != null) {
-            settings.put("virtual addresses", addresses(vip));
+            settings.put(ADDRESSES, addresses(vip));
             if (farm != null) {
                 settings.put("load balancing rules", rules(vip));
             }
@@ -152,6 +154,11 @@ public final class SharedSettings {
                                 DurationUnit.MILLISECOND.format(farm.pulse()),
                                 farm.mlostCount(),
                                 farm.slostCount());
+    }
+
+    /** Whether a module with these settings has this virtual IP address. */
+    public static boolean hasAddress(Map<String, String> settings, String host) {
+        return List.of(settings.getOrDefault(ADDRESSES, "").split(" ", -1)).contains(host);
     }
 
     private static String addresses(VirtualIp vip) {

@@ -53,6 +53,10 @@ public final class Findings {
         return list.stream().anyMatch(Finding::isError);
     }
 
+    public void add(Finding finding) {
+        list.add(finding);
+    }
+
     private void add(Severity severity, Position at, String what, String why, String howToCorrect) {
         list.add(new Finding(severity, file, at, what, why, howToCorrect));
     }

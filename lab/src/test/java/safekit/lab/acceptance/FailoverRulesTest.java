@@ -62,7 +62,8 @@ class FailoverRulesTest extends OnServers {
         assertThat(node1.attempt(question).out())
                 .startsWith("The module is stopped. If it were UP Ready")
                 .contains(action);
-        assertThat(node1.attempt("whatif", "--set", "custom.x").err()).contains("not an assignment");
+        assertThat(node1.attempt("whatif", "--set", "custom.x").err())
+                .contains("not an assignment");
     }
 
     @Test

@@ -104,7 +104,7 @@ class ProblemCausesTest extends OnTwoNodes {
                         "sed -i 's|</service>|%s&|' safekit/modules/notes/conf/userconfig.xml"
                                 .formatted(checker))
                 .orThrow();
-        node1.safekit("-H", "node1,node2", "-E", "notes").orThrow();
+        node1.safekit("-H", "node1,node2", "-E", "notes", "--force").orThrow();
     }
 
     private void awaitStatus(String... texts) {

@@ -53,6 +53,22 @@ public final class AddressProbe {
     }
 
     /**
+     * Asks once who has an address. Unlike in {@link #ask}, a host that also probes for it does not
+     * count.
+     */
+    public static Answer owner(Target target, Duration limit) throws IOException {
+        Asked asked =
+                Asked.open(Interfaces.read().required(target.interfaceName()), target.address());
+        try {
+            asked.ask();
+            MacAddress by = asked.claimant(List.of(), System.nanoTime() + limit.toNanos(), false);
+            return by.equals(MacAddress.NONE) ? new Free() : new Taken(target.address(), by);
+        } finally {
+            asked.close();
+        }
+    }
+
+    /**
      * Asks at the pace of {@link #ask} until somebody claims an address or {@code again} returns
      * false. {@code again} is given the number of questions that have gone unanswered so far.
      */
@@ -95,7 +111,7 @@ public final class AddressProbe {
             List<Asked> open, Collection<MacAddress> ignored, Duration limit) throws IOException {
         long end = System.nanoTime() + limit.toNanos();
         for (Asked each : open) {
-            MacAddress by = each.claimant(ignored, end);
+            MacAddress by = each.claimant(ignored, end, true);
             if (!by.equals(MacAddress.NONE)) {
                 return new Taken(each.address(), by);
             }
@@ -131,7 +147,8 @@ public final class AddressProbe {
          * Says who claims the address: reads the frames that are there and waits for more until
          * {@code end}.
          */
-        MacAddress claimant(Collection<MacAddress> ignored, long end) throws CallFailed {
+        MacAddress claimant(Collection<MacAddress> ignored, long end, boolean countsProbes)
+                throws CallFailed {
             int late = 0;
             while (late < LATE_FRAMES) {
                 long leftMillis = Math.max(0, Math.ceilDiv(end - System.nanoTime(), 1_000_000L));
@@ -145,11 +162,18 @@ public final class AddressProbe {
                                 : ArpFrame.claimant(frame, address);
                 if (!by.equals(MacAddress.NONE)
                         && !by.equals(link.mac())
-                        && !ignored.contains(by)) {
+                        && !ignored.contains(by)
+                        && (countsProbes || !isProbe(frame))) {
                     return by;
                 }
             }
             return MacAddress.NONE;
+        }
+
+        private boolean isProbe(byte[] frame) {
+            return address instanceof Inet6Address
+                    ? NeighborFrame.isProbe(frame)
+                    : ArpFrame.isProbe(frame);
         }
 
         void close() {

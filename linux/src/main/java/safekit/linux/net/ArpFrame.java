@@ -63,8 +63,13 @@ final class ArpFrame {
         ByteBuffer packet = ByteBuffer.wrap(frame);
         int sender = packet.getInt(SENDER_ADDRESS);
         boolean uses = sender == number(address);
-        boolean probes = sender == UNSPECIFIED && packet.getInt(TARGET_ADDRESS) == number(address);
+        boolean probes = isProbe(frame) && packet.getInt(TARGET_ADDRESS) == number(address);
         return uses || probes ? MacAddress.of(frame, SENDER_MAC) : MacAddress.NONE;
+    }
+
+    /** Whether the sender of a complete frame only asks whether an address is free. */
+    static boolean isProbe(byte[] frame) {
+        return ByteBuffer.wrap(frame).getInt(SENDER_ADDRESS) == UNSPECIFIED;
     }
 
     private static int number(InetAddress address) {

@@ -100,12 +100,15 @@ final class NeighborFrame {
             return MacAddress.NONE;
         }
         int type = frame[MESSAGE] & 0xFF;
-        boolean probes =
-                type == SOLICITATION
-                        && Arrays.equals(frame, SOURCE, SOURCE + 16, UNSPECIFIED, 0, 16);
-        return type == ADVERTISEMENT || probes
+        return type == ADVERTISEMENT || isProbe(frame)
                 ? MacAddress.of(frame, MacAddress.LENGTH)
                 : MacAddress.NONE;
+    }
+
+    /** Whether the sender of a complete frame only asks whether an address is free. */
+    static boolean isProbe(byte[] frame) {
+        return (frame[MESSAGE] & 0xFF) == SOLICITATION
+                && Arrays.equals(frame, SOURCE, SOURCE + 16, UNSPECIFIED, 0, 16);
     }
 
     private static byte[] solicited(InetAddress address) {

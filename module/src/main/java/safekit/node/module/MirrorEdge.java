@@ -42,12 +42,12 @@ import safekit.node.address.Addresses;
 import safekit.node.address.Lease;
 import safekit.node.heartbeat.Heartbeats;
 import safekit.node.heartbeat.StoredRivalKey;
-import safekit.node.module.check.Witnesses;
 import safekit.node.module.replication.Replication;
 import safekit.node.module.report.CopyResources;
 import safekit.node.module.report.FailoverFigures;
 import safekit.node.module.report.RefusedTraffic;
 import safekit.node.module.report.StreamFigures;
+import safekit.node.probe.Witnesses;
 import safekit.node.setup.ModuleSetup;
 import safekit.node.store.TupleFile;
 

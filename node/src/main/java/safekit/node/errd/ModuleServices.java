@@ -8,25 +8,16 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.Errd;
 import safekit.core.config.module.application.MonitoredProcess;
-import safekit.core.config.module.application.ScriptReader;
 import safekit.core.config.module.application.User;
 
 /** The systemd services of a module. */
 public final class ModuleServices {
-    /** The variable of {@code <user>} that lists the services which the scripts start and stop. */
-    public static final String VARIABLE = "SERVICES";
 
     private ModuleServices() {}
 
     /** The services that the module's scripts start, in that order. */
     public static List<String> managed(@Nullable User user) {
-        String list = "";
-        for (User.Variable variable : user == null ? List.<User.Variable>of() : user.variables()) {
-            if (variable.name().equals(VARIABLE)) {
-                list = variable.value();
-            }
-        }
-        return ScriptReader.words(list);
+        return user == null ? List.of() : user.services();
     }
 
     /**

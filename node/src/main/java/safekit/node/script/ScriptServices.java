@@ -13,10 +13,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.application.ScriptReader;
+import safekit.core.config.module.application.User;
 import safekit.core.script.Family;
 import safekit.core.script.ScriptCall;
 import safekit.linux.file.SpaceReserve;
-import safekit.node.errd.ModuleServices;
 import safekit.node.errd.ResolvedService;
 import safekit.node.errd.ShutdownOrder;
 import safekit.node.errd.Systemctl;
@@ -99,7 +99,7 @@ public final class ScriptServices {
     }
 
     private static List<String> listed(Map<String, String> environment) {
-        return ScriptReader.words(environment.getOrDefault(ModuleServices.VARIABLE, ""));
+        return ScriptReader.words(environment.getOrDefault(User.SERVICES, ""));
     }
 
     /** The administrator's text stays as it is unless the list differs. */
@@ -108,10 +108,10 @@ public final class ScriptServices {
         if (names.equals(listed)) {
             return environment;
         }
-        String text = environment.getOrDefault(ModuleServices.VARIABLE, "");
+        String text = environment.getOrDefault(User.SERVICES, "");
         String separator = listed.size() > 1 && !text.contains(",") ? " " : ", ";
         var changed = new TreeMap<>(environment);
-        changed.put(ModuleServices.VARIABLE, String.join(separator, names));
+        changed.put(User.SERVICES, String.join(separator, names));
         return changed;
     }
 

@@ -100,6 +100,55 @@ class DraftsTest {
     }
 
     @Test
+    void unsaved_scripts_count_and_are_not_saved() throws IOException {
+        node.configureMirror("30s");
+        String xml = content(withChecker("<custom ident='own' when='prim' exec='own.sh'/>"));
+        assertThat(ask(Validation.class, "module validate", MODULE, xml).findings())
+                .anyMatch(each -> each.what().contains("own.sh"));
+        assertThat(
+                        ask(
+                                        Validation.class,
+                                        "module validate",
+                                        MODULE,
+                                        xml,
+                                        "scripts=own.sh:\nprestart:-")
+                                .findings())
+                .noneMatch(each -> each.what().contains("own.sh"))
+                .anyMatch(each -> each.what().contains("prestart"));
+        assertThat(alice.code("module validate", MODULE, "scripts=../own.sh:"))
+                .isEqualTo("INVALID_ARGUMENT");
+        assertThat(module.current().resolve("bin/own.sh")).doesNotExist();
+        assertThat(node.home.safe().resolve("private/drafts")).isEmptyDirectory();
+    }
+
+    private String withChecker(String checker) throws IOException {
+        return Files.readString(module.userconfig())
+                .replace("</service>", "<check>" + checker + "</check></service>");
+    }
+
+    @Test
+    void a_risk_is_refused_at_a_terminal_and_announced_to_a_script() throws IOException {
+        node.configureMirror("30s");
+        TestNode.ok(node.run("module install", "module=other", "file=mirror.safe"));
+        ModuleHome other = node.home.module("other");
+        Files.delete(other.current().resolve("bin/config"));
+        String xml =
+                "<safe><service mode='light'><user><var name='SERVICES' value='service1.service'/></user></service></safe>";
+        Files.writeString(other.userconfig(), xml);
+
+        assertThat(node.run("config", "module=other", "terminal=on").err())
+                .contains("service1.service belongs to the module mirror", "--force");
+        assertThat(other.safeconf()).doesNotExist();
+        TestNode.ok(node.run("config", "module=other", "terminal=on", "force=on"));
+        TestNode.ok(node.run("config", "module=other", "strict=on"));
+
+        Files.writeString(other.userconfig(), xml.replace("service1", "service2"));
+        TestNode.Result scripted = node.run("config", "module=other");
+        TestNode.ok(scripted);
+        assertThat(scripted.err()).contains("service2.service belongs to the module mirror");
+    }
+
+    @Test
     void only_the_command_line_has_variables() throws IOException {
         node.configureMirror("30s");
         Files.writeString(

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import safekit.core.config.Finding;
 import safekit.core.config.Findings;
+import safekit.core.config.Severity;
 import safekit.core.config.Spelling;
 import safekit.core.config.xml.XmlAttribute;
 import safekit.core.config.xml.XmlElement;
@@ -99,11 +101,17 @@ final class MacroExpansion {
         String macro = macros.get(name);
         String known = macro == null ? environment.get(name) : macro;
         if (known == null) {
-            findings.warning(
-                    attribute.valueAt(),
-                    "%" + name + "%" + UndefinedVariables.KEPT,
-                    UndefinedVariables.WHY,
-                    Spelling.hint(name, macros.keySet()));
+            String reference = "%" + name + "%";
+            findings.add(
+                    new Finding(
+                            Severity.WARNING,
+                            findings.file(),
+                            attribute.valueAt(),
+                            reference + " is not defined and is kept as it is",
+                            "no macro and no environment variable has this name",
+                            Spelling.hint(name, macros.keySet()),
+                            Finding.Code.UNDEFINED_VARIABLE,
+                            reference));
         }
         return known;
     }

@@ -11,7 +11,7 @@ import safekit.core.config.xml.XmlText;
 /**
  * Finds the changes that a running module cannot take over; the column "live" in
  * docs/manual/userconfig.md says which can be. Two configurations are compared as complete XML.
- * Elements with the same name are compared by their order.
+ * Elements with the same name are paired by their identity, or else by their order.
  */
 public final class StaticChanges {
     private static final List<String> DYNAMIC =
@@ -32,6 +32,12 @@ public final class StaticChanges {
                     "safe/service/user",
                     "safe/service/errd",
                     "safe/service/check");
+
+    /**
+     * The elements whose children have names, and an order that does not matter to a running
+     * module.
+     */
+    private static final List<String> LISTS = List.of("safe/service/check", "safe/service/errd");
 
     private final List<StaticChange> changes = new ArrayList<>();
 
@@ -97,18 +103,42 @@ public final class StaticChanges {
     }
 
     private void children(String path, List<XmlElement> before, List<XmlElement> after) {
-        for (int index = 0; index < Math.max(before.size(), after.size()); index++) {
-            if (index >= before.size()) {
-                changes.add(
-                        new StaticChange(path, "", label(after.get(index)), after.get(index).at()));
-            } else if (index >= after.size()) {
-                changes.add(
-                        new StaticChange(
-                                path, label(before.get(index)), "", before.get(index).at()));
+        boolean byOrder =
+                before.size() == after.size()
+                        && LISTS.stream().noneMatch(list -> path.matches(list + "/\\w+"));
+        var added = new ArrayList<>(after);
+        for (XmlElement old : before) {
+            int index =
+                    byOrder
+                            ? 0
+                            : added.stream()
+                                    .map(StaticChanges::identity)
+                                    .toList()
+                                    .indexOf(identity(old));
+            if (index < 0) {
+                whole(path, old, false);
             } else {
-                compare(path, before.get(index), after.get(index));
+                compare(path, old, added.remove(index));
             }
         }
+        added.forEach(each -> whole(path, each, true));
+    }
+
+    /** Reports an element that is added or removed; for a list, its entries. */
+    private void whole(String path, XmlElement element, boolean isAdded) {
+        if (LISTS.contains(path) && !element.children().isEmpty()) {
+            element.children().forEach(each -> whole(path + "/" + each.name(), each, isAdded));
+        } else {
+            String label = label(element);
+            changes.add(
+                    new StaticChange(
+                            path, isAdded ? "" : label, isAdded ? label : "", element.at()));
+        }
+    }
+
+    /** A process and a service can have the same name. */
+    private static List<String> identity(XmlElement element) {
+        return List.of(label(element), value(element, "service"));
     }
 
     /**

@@ -13,23 +13,14 @@ import safekit.core.config.Severity;
  *     still contains, as in {@code date +%Y%m%d}, has had no value and remains a warning
  */
 public record UndefinedVariables(String applied) {
-    /** The explanation by which these warnings are recognized. */
-    static final String WHY = "no macro and no environment variable has this name";
-
-    /** Follows the name in such a warning. */
-    static final String KEPT = " is not defined and is kept as it is";
-
     /** The same findings, with errors in place of the warnings about undefined names. */
     public List<Finding> asErrors(List<Finding> findings) {
         return findings.stream().map(each -> isRefused(each) ? asError(each) : each).toList();
     }
 
     private boolean isRefused(Finding finding) {
-        return finding.why().equals(WHY) && !applied.contains(reference(finding));
-    }
-
-    private static String reference(Finding warning) {
-        return warning.what().replace(KEPT, "");
+        return finding.code() == Finding.Code.UNDEFINED_VARIABLE
+                && !applied.contains(finding.subject());
     }
 
     private static Finding asError(Finding warning) {
@@ -37,10 +28,12 @@ public record UndefinedVariables(String applied) {
                 Severity.ERROR,
                 warning.file(),
                 warning.at(),
-                reference(warning) + " is not defined",
+                warning.subject() + " is not defined",
                 "no macro has this name, and a web request has no environment variables",
                 warning.howToCorrect().isEmpty()
                         ? "define it with <macro>; for a literal percent sign, use a macro whose value is %"
-                        : warning.howToCorrect());
+                        : warning.howToCorrect(),
+                warning.code(),
+                warning.subject());
     }
 }

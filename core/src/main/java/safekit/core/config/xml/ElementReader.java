@@ -8,8 +8,10 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.DurationUnit;
+import safekit.core.config.Finding;
 import safekit.core.config.Findings;
 import safekit.core.config.Position;
+import safekit.core.config.Severity;
 import safekit.core.config.Spelling;
 import safekit.core.config.Word;
 
@@ -149,12 +151,17 @@ public final class ElementReader {
 
     /** Reports a bad value in the common form. */
     public void invalid(String attribute, String value, String expected, String hint) {
-        findings.error(
-                placeOf(attribute),
-                "invalid value '%s' for the attribute %s of <%s>"
-                        .formatted(value, attribute, element.name()),
-                "expected: " + expected,
-                hint);
+        findings.add(
+                new Finding(
+                        Severity.ERROR,
+                        findings.file(),
+                        placeOf(attribute),
+                        "invalid value '%s' for the attribute %s of <%s>"
+                                .formatted(value, attribute, element.name()),
+                        "expected: " + expected,
+                        hint,
+                        Finding.Code.INVALID_VALUE,
+                        value));
     }
 
     /** All children with this name. */

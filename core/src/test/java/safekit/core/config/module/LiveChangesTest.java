@@ -40,6 +40,29 @@ class LiveChangesTest {
     }
 
     @Test
+    void an_inserted_entry_is_not_mistaken_for_a_change_of_its_neighbour() {
+        String services =
+                XML.replace(
+                        "</service>",
+                        "<user/><errd><services names='web' class='prim'/></errd></service>");
+        ModuleConfig next =
+                read(
+                        services.replace("<errd>", "<errd><proc name='web' class='prim'/>")
+                                .replace("<rfs>", "<rfs><replicated dir='/first'/>")
+                                .replace(
+                                        "<user/>",
+                                        "<user/><check><ping ident='router'><to addr='h'/></ping></check>"));
+        assertThat(StaticChanges.live(read(services), next))
+                .extracting(StaticChange::sentence)
+                .containsExactly(
+                        "safe/service/errd/proc is added with 'web'",
+                        "safe/service/check/ping is added with 'router'");
+        assertThat(StaticChanges.between(read(services), next))
+                .extracting(StaticChange::sentence)
+                .containsExactly("safe/service/rfs/replicated is added with '/first'");
+    }
+
+    @Test
     void a_pair_keeps_its_key_its_timing_and_one_heartbeat() {
         assertThat(whilePaired(XML.replace("</heart>", "<heartbeat name='back'/></heart>"), false))
                 .isEmpty();

@@ -42,7 +42,10 @@ final class TestContext {
                 "AM",
                 List.of(
                         new OtherModule(
-                                "other", List.of("/shared/other"), List.of(otherAddress()))),
+                                "other",
+                                List.of("/shared/other"),
+                                List.of(otherAddress()),
+                                List.of())),
                 "/opt/safekit",
                 "/var/safekit");
     }

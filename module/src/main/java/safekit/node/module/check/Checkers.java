@@ -11,6 +11,7 @@ import safekit.core.checker.Restarts;
 import safekit.core.checker.Windows;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.failover.Resources;
+import safekit.node.probe.Probe;
 
 /**
  * Runs the checkers of one module (docs/manual/checkers.md), each on a thread of its own. Its
@@ -119,20 +120,11 @@ public final class Checkers implements AutoCloseable {
 
     private CheckerTask task(Checker checker) {
         return switch (checker) {
-            case Checker.Tcp tcp -> repeated(tcp, tcp.to().interval(), new TcpProbe(tcp.to()));
-            case Checker.Ping ping ->
-                    repeated(ping, ping.to().interval(), new PingProbe(ping.to()));
-            case Checker.Intf intf ->
-                    repeated(intf, INTERVAL, InterfaceProbes.link(new Host(intf.localAddress())));
-            case Checker.Ip ip ->
-                    repeated(ip, ip.interval(), InterfaceProbes.address(new Host(ip.address())));
-            case Checker.Module module ->
-                    repeated(
-                            module,
-                            module.to().interval(),
-                            new ModuleProbe(module, new Authorities(programs.authorities())));
-            case Checker.Splitbrain witness ->
-                    repeated(witness, INTERVAL, new Witnesses(witness.witnesses()));
+            case Checker.Tcp tcp -> repeated(tcp, tcp.to().interval());
+            case Checker.Ping ping -> repeated(ping, ping.to().interval());
+            case Checker.Ip ip -> repeated(ip, ip.interval());
+            case Checker.Module module -> repeated(module, module.to().interval());
+            case Checker.Intf _, Checker.Splitbrain _ -> repeated(checker, INTERVAL);
             case Checker.Custom custom ->
                     new CustomProgram(
                             custom,
@@ -143,11 +135,11 @@ public final class Checkers implements AutoCloseable {
         };
     }
 
-    private CheckerTask repeated(Checker checker, Duration interval, Probe probe) {
+    private CheckerTask repeated(Checker checker, Duration interval) {
         return new RepeatedProbe(
                 checker.resource(),
                 interval,
-                probe,
+                Probe.of(checker, programs.authorities()),
                 (window, answer) -> deciding.execute(() -> came(checker, window, answer)));
     }
 

@@ -1,9 +1,8 @@
 package safekit.node.module.check;
 
-import java.io.IOException;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import safekit.node.probe.Probe;
 
 /**
  * Asks a probe again and again while its window is open. It has a thread of its own, so that a
@@ -67,21 +66,10 @@ final class RepeatedProbe implements CheckerTask {
     private void run() {
         try {
             for (long asked = awaitTurn(); asked != 0; asked = awaitTurn()) {
-                answered.came(asked, ask());
+                answered.came(asked, probe.result());
             }
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    private Probe.Answer ask() {
-        try {
-            return probe.ask();
-        } catch (UnknownHostException unnamed) {
-            return Probe.Answer.down("nobody knows the name " + unnamed.getMessage());
-        } catch (IOException nobody) {
-            String why = nobody.getMessage();
-            return Probe.Answer.down(why == null ? "" : why);
         }
     }
 

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param peer the other node of a mirror; null to keep the present one
  * @param isDelivery whether the other nodes are getting the same configuration
  * @param senderId the module's id on the node that delivers it; null if that is not known
+ * @param isStrict whether a risky change is refused
  */
 public record ConfigRequest(
         String module,
@@ -18,12 +19,17 @@ public record ConfigRequest(
         Map<String, String> environment,
         @Nullable String peer,
         boolean isDelivery,
-        @Nullable Integer senderId) {
+        @Nullable Integer senderId,
+        boolean isStrict) {
 
     /** A request for this node only. */
     public static ConfigRequest local(
-            String module, String author, Map<String, String> environment, @Nullable String peer) {
-        return new ConfigRequest(module, author, environment, peer, false, null);
+            String module,
+            String author,
+            Map<String, String> environment,
+            @Nullable String peer,
+            boolean isStrict) {
+        return new ConfigRequest(module, author, environment, peer, false, null, isStrict);
     }
 
     /** A step of a delivery to several nodes. */
@@ -32,6 +38,6 @@ public record ConfigRequest(
             String author,
             Map<String, String> environment,
             @Nullable Integer senderId) {
-        return new ConfigRequest(module, author, environment, null, true, senderId);
+        return new ConfigRequest(module, author, environment, null, true, senderId, false);
     }
 }

@@ -8,11 +8,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.api.Problem;
 import safekit.api.cluster.ModuleProtection;
 import safekit.core.compare.Difference;
 import safekit.core.compare.SharedSettings;
+import safekit.core.config.Finding;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.network.Fencing;
+import safekit.core.problem.Language;
 import safekit.core.protection.Protection;
 import safekit.node.address.VirtualAddresses;
 import safekit.node.admin.install.Configuration;
@@ -67,6 +70,39 @@ public final class Configurator {
         if (supervisor.runs(name)) {
             running(name, reporter).admit(modules.required(name), next);
         }
+    }
+
+    /**
+     * Tries what the edited configuration adds, and warns of each failure. If {@code isStrict},
+     * refuses a risk.
+     */
+    public void tryChange(String name, ModuleConfig next, boolean isStrict, Reporter reporter)
+            throws IOException, CommandFailed {
+        ModuleHome module = modules.required(name);
+        Path scripts = module.current().resolve("bin");
+        var trial =
+                new ChangeTrial(
+                        services,
+                        name,
+                        next,
+                        ChangeTrial.changesStartScripts(module, scripts),
+                        Language.ENGLISH);
+        var findings = new ArrayList<>(trial.servicesAndAddresses());
+        findings.addAll(trial.checkers(scripts));
+        findings.forEach(each -> reporter.warn(each.text()));
+        if (isStrict && findings.stream().anyMatch(Finding::isRisk)) {
+            throw new CommandFailed(
+                            Problem.Code.CONFLICT,
+                            "this configuration of %s is likely to cause an outage".formatted(name))
+                    .advise("correct it, or repeat the command with --force to apply it anyway");
+        }
+    }
+
+    /** A delivery has tried the change on all nodes before any of them applies it. */
+    private Configuration.Review review(ConfigRequest request, Reporter reporter) {
+        return request.isDelivery()
+                ? _ -> {}
+                : next -> tryChange(request.module(), next, request.isStrict(), reporter);
     }
 
     /**
@@ -167,7 +203,13 @@ public final class Configurator {
         supervisor.whileNoneStarts(
                 name,
                 () -> {
-                    configuration.config(name, cluster, request.environment(), process, reporter);
+                    configuration.config(
+                            name,
+                            cluster,
+                            request.environment(),
+                            process,
+                            review(request, reporter),
+                            reporter);
                     history.keep(module, request.author());
                     switches.addAll(UserSetting.reset(module));
                 });
@@ -190,7 +232,12 @@ public final class Configurator {
         ModuleConfig previous = previous(module);
         List<Path> before = FreedDirectories.of(previous);
         configuration.config(
-                name, cluster, request.environment(), Configuration.User.NOBODY, reporter);
+                name,
+                cluster,
+                request.environment(),
+                Configuration.User.NOBODY,
+                review(request, reporter),
+                reporter);
         history.keep(module, request.author());
         VirtualAddresses.removeAll(module, previous);
         if (previous != null

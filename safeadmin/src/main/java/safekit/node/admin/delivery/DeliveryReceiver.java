@@ -170,7 +170,7 @@ public final class DeliveryReceiver {
     }
 
     /** Unpacks and checks the received configuration. The sender checks its own edited files. */
-    public synchronized void check(String id, Proposal proposal, Step step)
+    public synchronized void check(String id, Proposal proposal, boolean isStrict, Step step)
             throws IOException, CommandFailed {
         String module = step.module();
         reservations.required(module, id).moduleId = proposal.moduleId();
@@ -190,6 +190,7 @@ public final class DeliveryReceiver {
         ModuleConfig next = configurator.check(module, step.environment(), step.reporter());
         configurator.requireProtection(module, next, proposal.nodes(), step.reporter());
         configurator.requireApplicable(module, next, step.reporter());
+        configurator.tryChange(module, next, isStrict, step.reporter());
     }
 
     private void offer(String module, Proposal proposal, boolean fresh) throws IOException {

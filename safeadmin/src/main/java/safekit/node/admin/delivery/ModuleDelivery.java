@@ -15,16 +15,19 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import safekit.api.Arguments;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Problem;
 import safekit.api.catalog.DeliveryOperations;
+import safekit.api.catalog.ModuleOperations;
 import safekit.api.config.ExportedModule;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.network.Arbiter;
 import safekit.core.delivery.Distribution;
 import safekit.core.delivery.Distribution.Step;
 import safekit.core.delivery.Held;
+import safekit.core.local.LocalMessage.Request;
 import safekit.node.admin.configure.ProtectionCheck;
 import safekit.node.admin.install.Configuration;
 import safekit.node.admin.install.Delivery;
@@ -178,8 +181,16 @@ public final class ModuleDelivery {
                             module,
                             Objects.requireNonNullElse(
                                     call.find(Common.COMMAND_LINE), "-E " + module),
-                            call::request,
+                            step -> request(call, step),
                             NodeSession.relay(call));
+        }
+
+        private static Request request(Call call, Arguments<?> step) {
+            boolean isStrict =
+                    step.operation().equals(DeliveryOperations.CHECK)
+                            && call.operation().equals(ModuleOperations.EXPORT)
+                            && ModuleOperations.isStrict(call.arguments());
+            return call.request(isStrict ? step.with(DeliveryOperations.STRICT, true) : step);
         }
 
         /** Connects to the nodes, and returns those that were not skipped. */

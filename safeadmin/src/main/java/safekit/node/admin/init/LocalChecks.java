@@ -154,7 +154,14 @@ public record LocalChecks(Home home, Modules modules) {
         NewDirectory.check(home, modules, directory);
     }
 
-    public static void checkService(String service) throws IOException, CommandFailed {
+    public void checkService(String service) throws IOException, CommandFailed {
+        String owner = ModuleContexts.ownerOf(modules, service, "");
+        if (owner != null) {
+            throw new CommandFailed(
+                    Code.CONFLICT,
+                    "the service %1$s belongs to the module %2$s: use another service, or first remove this one from %2$s"
+                            .formatted(service, owner));
+        }
         Process asked =
                 new ProcessBuilder("systemctl", "cat", "--", service)
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)

@@ -44,11 +44,17 @@ import safekit.node.setup.ActiveConfig;
  * A userconfig.xml after all checks that are possible on this node: syntax, cluster, other modules,
  * directories, interfaces.
  *
- * @param usable the configuration with its generated checkers; null when there is an error
+ * @param config with its generated checkers, and defaults in place of invalid values; null if the
+ *     text is unreadable
  * @param findings errors and warnings
  */
-public record CheckedConfiguration(@Nullable ModuleConfig usable, List<Finding> findings) {
+public record CheckedConfiguration(@Nullable ModuleConfig config, List<Finding> findings) {
     private static final long LARGEST_SCRIPT = 1 << 20;
+
+    /** The configuration; null when there is an error. */
+    public @Nullable ModuleConfig usable() {
+        return findings.stream().anyMatch(Finding::isError) ? null : config;
+    }
 
     static CheckedConfiguration read(
             Home home,
@@ -106,24 +112,24 @@ public record CheckedConfiguration(@Nullable ModuleConfig usable, List<Finding> 
         Parsed<ModuleConfig> complete =
                 GeneratedCheckers.add(file, config, own, resolvedNames(config));
         findings.addAll(complete.findings());
-        Parsed<ModuleConfig> all = new Parsed<>(complete.value(), findings);
-        return new CheckedConfiguration(all.isUsable() ? all.usable() : null, findings);
+        return new CheckedConfiguration(complete.value(), findings);
     }
 
     private CheckedConfiguration withTraffic(
             String file, int id, ModuleHome module, Cluster cluster) {
+        ModuleConfig usable = usable();
         return usable == null ? this : with(traffic(file, usable, id, module, cluster));
     }
 
     private CheckedConfiguration withFenceDevices(String file, String ownNode) throws IOException {
+        ModuleConfig usable = usable();
         Fencing fencing = usable == null ? null : usable.fencing();
         return fencing == null ? this : with(FenceDevices.check(file, fencing, ownNode));
     }
 
-    private CheckedConfiguration with(List<Finding> more) {
+    public CheckedConfiguration with(List<Finding> more) {
         return new CheckedConfiguration(
-                more.stream().anyMatch(Finding::isError) ? null : usable,
-                Stream.concat(findings.stream(), more.stream()).toList());
+                config, Stream.concat(findings.stream(), more.stream()).toList());
     }
 
     /**

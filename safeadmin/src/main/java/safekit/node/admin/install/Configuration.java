@@ -57,6 +57,11 @@ public final class Configuration {
         void reconfigure() throws IOException, CommandFailed;
     }
 
+    /** The last check of a valid configuration before it becomes active. */
+    public interface Review {
+        void check(ModuleConfig next) throws IOException, CommandFailed;
+    }
+
     private static final String KEY = "conf/modulekey.dat";
 
     private final Home home;
@@ -79,6 +84,7 @@ public final class Configuration {
             Cluster cluster,
             Map<String, String> environment,
             User user,
+            Review review,
             Reporter reporter)
             throws IOException, CommandFailed {
         ModuleHome module = modules.required(name);
@@ -86,6 +92,7 @@ public final class Configuration {
         script(module, module.current().resolve("bin"), "config", before, reporter);
         ModuleConfig config = checked(module, cluster, environment, reporter);
         user.admit(module, config);
+        review.check(config);
         ModuleConfig former = modules.readable(name);
         ActiveTree tree = new ActiveTree(module);
         Path draft = tree.draft();

@@ -3,6 +3,7 @@ package safekit.node.admin.install;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleContext;
@@ -33,6 +34,16 @@ public final class ModuleContexts {
                 others(modules, name),
                 home.safe().toRealPath().toString(),
                 home.var().toRealPath().toString());
+    }
+
+    /** The configured module, other than {@code except}, that starts and stops a service. */
+    public static @Nullable String ownerOf(Modules modules, String service, String except)
+            throws IOException {
+        return others(modules, except).stream()
+                .filter(other -> other.owns(service))
+                .map(OtherModule::name)
+                .findFirst()
+                .orElse(null);
     }
 
     /** What the configured modules use, except the one with this name. */

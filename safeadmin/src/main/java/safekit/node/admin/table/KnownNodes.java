@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import safekit.api.CommandFailed;
 import safekit.core.compare.Difference;
 import safekit.core.compare.Differences;
+import safekit.core.compare.SharedSettings;
 import safekit.core.farm.MemberTable;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterMembers;
@@ -95,6 +96,16 @@ public final class KnownNodes {
             }
         }
         return ids;
+    }
+
+    /** Whether the module is configured with this virtual IP address on another node. */
+    public boolean othersHaveAddress(String module, String host) {
+        return members.others().stream()
+                .flatMap(table -> table.modules().stream())
+                .anyMatch(
+                        each ->
+                                each.name().equals(module)
+                                        && SharedSettings.hasAddress(each.shared(), host));
     }
 
     /** The other nodes that are not heard, each with the reason as far as it is known. */

@@ -2,6 +2,7 @@ package safekit.core.config.module.application;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import safekit.core.config.Word;
 import safekit.core.config.xml.Source;
 
@@ -15,8 +16,23 @@ public record User(
         int userLogSizeKilobytes,
         List<Variable> variables,
         Source source) {
+    /** The variable that lists the services which the scripts start and stop. */
+    public static final String SERVICES = "SERVICES";
+
     public User {
         variables = List.copyOf(variables);
+    }
+
+    /** The definition of {@link #SERVICES} that counts, which is the last. */
+    public Optional<Variable> servicesVariable() {
+        return variables.reversed().stream()
+                .filter(each -> each.name().equals(SERVICES))
+                .findFirst();
+    }
+
+    /** The services that the scripts start, in that order. */
+    public List<String> services() {
+        return ScriptReader.words(servicesVariable().map(Variable::value).orElse(""));
     }
 
     /** Whether the output of scripts goes to userlog files. */

@@ -19,7 +19,7 @@ import safekit.core.config.xml.XmlBuilder;
  * One checker of {@code <check>} (docs/manual/checkers.md).
  *
  * <p>To add a kind of checker, add a record here and a constant to {@link Kind}. The compiler then
- * asks for its probe in {@code Checkers} (part node) and for its examples in the tests, and {@code
+ * asks for its probe in {@code Probe} (part node) and for its examples in the tests, and {@code
  * CheckersPageTest} and {@code ManualTest} ask for its rows in the manual.
  */
 public sealed interface Checker {

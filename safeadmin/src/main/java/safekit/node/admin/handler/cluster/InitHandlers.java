@@ -51,7 +51,7 @@ public record InitHandlers(FirstModule creation, LocalChecks checks, Modules mod
         }
         for (String service : call.text(InitOperations.SERVICES).split(",", -1)) {
             if (!service.isBlank()) {
-                LocalChecks.checkService(service.strip());
+                checks.checkService(service.strip());
             }
         }
     }

@@ -44,7 +44,13 @@ public record ConfigHandlers(
         String peer = call.find(ModuleOperations.PEER);
         deliveries.beforeLocalChange(module);
         configurator.configure(
-                ConfigRequest.local(module, call.author(), call.environment(), peer), call);
+                ConfigRequest.local(
+                        module,
+                        call.author(),
+                        call.environment(),
+                        peer,
+                        ModuleOperations.isStrict(call.arguments())),
+                call);
         deliveries.afterLocalChange(module);
     }
 
@@ -62,6 +68,7 @@ public record ConfigHandlers(
     private ConfigCheck check(Call call) throws IOException, CommandFailed {
         String module = call.module();
         ModuleConfig next = configurator.check(module, call.environment(), call);
+        configurator.tryChange(module, next, false, call);
         try {
             configurator.requireApplicable(module, next, call);
             return new ConfigCheck(module, null);

@@ -40,7 +40,12 @@ public record DeliveryHandlers(
                 call -> receiver.hold(call.get(DELIVERY), proposal(call), step(call)));
         handlers.addAction(
                 DeliveryOperations.CHECK,
-                call -> receiver.check(call.get(DELIVERY), proposal(call), step(call)));
+                call ->
+                        receiver.check(
+                                call.get(DELIVERY),
+                                proposal(call),
+                                call.has(DeliveryOperations.STRICT),
+                                step(call)));
         handlers.addAction(
                 DeliveryOperations.APPLY, call -> receiver.apply(call.get(DELIVERY), step(call)));
         handlers.addAction(

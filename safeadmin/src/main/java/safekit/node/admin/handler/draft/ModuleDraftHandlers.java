@@ -5,13 +5,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import safekit.api.Arguments;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.catalog.DraftOperations;
 import safekit.api.config.ConfigFinding;
 import safekit.api.config.ModuleImpact;
+import safekit.api.config.ModuleImpact.Change;
 import safekit.api.config.ModuleImpact.Effect;
 import safekit.api.config.Validation;
 import safekit.api.config.Vocabularies;
@@ -20,11 +23,13 @@ import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.config.ConfigVocabulary;
 import safekit.core.config.Finding;
+import safekit.core.config.Position;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleContext;
 import safekit.core.config.module.PairChanges;
-import safekit.core.config.module.StaticChange;
 import safekit.core.config.module.StaticChanges;
+import safekit.core.problem.Language;
+import safekit.node.admin.configure.ChangeTrial;
 import safekit.node.admin.configure.Services;
 import safekit.node.admin.install.CheckedConfiguration;
 import safekit.node.admin.install.Configuration;
@@ -50,9 +55,7 @@ public record ModuleDraftHandlers(Services services, ModuleStates states, NodeQu
     private static final String FILE = "userconfig.xml";
 
     public void register(Handlers handlers) {
-        handlers.add(
-                DraftOperations.VALIDATE_MODULE,
-                call -> validation(call, check(call, content(call))));
+        handlers.add(DraftOperations.VALIDATE_MODULE, this::validate);
         handlers.add(DraftOperations.MODULE_IMPACT, this::impact);
         handlers.add(DraftOperations.MODULE_IMPACT_HERE, this::impactOfOtherNode);
         handlers.add(
@@ -64,10 +67,35 @@ public record ModuleDraftHandlers(Services services, ModuleStates states, NodeQu
         return Drafts.content(call, services.modules().required(call.module()).userconfig());
     }
 
-    private CheckedConfiguration check(Call call, byte[] content)
+    private DraftScripts scripts(Call call) throws IOException, CommandFailed {
+        return DraftScripts.of(
+                services.home(),
+                services.modules().required(call.module()),
+                Objects.requireNonNullElse(call.find(DraftOperations.SCRIPTS), List.of()));
+    }
+
+    private ChangeTrial trial(Call call, ModuleConfig next, boolean changesStartScripts)
             throws IOException, CommandFailed {
-        ModuleHome module = services.modules().required(call.module());
-        return check(call, content, services.modules().id(module), module.current().resolve("bin"));
+        return new ChangeTrial(
+                services,
+                call.module(),
+                next,
+                changesStartScripts,
+                Language.of(call.get(DraftOperations.LANGUAGE)));
+    }
+
+    private Validation validate(Call call) throws IOException, CommandFailed {
+        try (DraftScripts scripts = scripts(call)) {
+            return validation(call, check(call, content(call), scripts));
+        }
+    }
+
+    private CheckedConfiguration check(Call call, byte[] content, DraftScripts scripts)
+            throws IOException, CommandFailed {
+        int id = services.modules().id(services.modules().required(call.module()));
+        CheckedConfiguration checked = check(call, content, id, scripts.directory());
+        return new CheckedConfiguration(
+                checked.config(), checked.findings().stream().map(scripts::asSaved).toList());
     }
 
     private CheckedConfiguration check(Call call, byte[] content, int id, @Nullable Path scripts)
@@ -81,8 +109,20 @@ public record ModuleDraftHandlers(Services services, ModuleStates states, NodeQu
                         id,
                         cluster.config(),
                         cluster.ownNode());
-        return CheckedConfiguration.draft(
-                services.home(), context, FILE, content, scripts, call.environment());
+        CheckedConfiguration checked =
+                CheckedConfiguration.draft(
+                        services.home(), context, FILE, content, scripts, call.environment());
+        ModuleConfig config = checked.config();
+        if (config == null) {
+            return checked;
+        }
+        // A value that has an error needs no second finding.
+        List<Position> wrong =
+                checked.findings().stream().filter(Finding::isError).map(Finding::at).toList();
+        return checked.with(
+                trial(call, config, false).servicesAndAddresses().stream()
+                        .filter(each -> !wrong.contains(each.at()))
+                        .toList());
     }
 
     private Validation validation(Call call, CheckedConfiguration checked)
@@ -96,8 +136,14 @@ public record ModuleDraftHandlers(Services services, ModuleStates states, NodeQu
     }
 
     private ModuleImpact impact(Call call) throws IOException, CommandFailed {
+        try (DraftScripts scripts = scripts(call)) {
+            return impact(call, scripts);
+        }
+    }
+
+    private ModuleImpact impact(Call call, DraftScripts scripts) throws IOException, CommandFailed {
         byte[] content = content(call);
-        CheckedConfiguration checked = check(call, content);
+        CheckedConfiguration checked = check(call, content, scripts);
         Validation validation = validation(call, checked);
         ModuleConfig next = checked.usable();
         if (next == null || !validation.valid()) {
@@ -105,30 +151,50 @@ public record ModuleDraftHandlers(Services services, ModuleStates states, NodeQu
         }
         ModuleHome module = services.modules().required(call.module());
         String key = keySignature(call, module);
+        boolean starts = ChangeTrial.changesStartScripts(module, scripts.directory());
+        var question =
+                question(call, module, content, key).with(DraftOperations.START_SCRIPTS, starts);
+        String own = services.cluster().required().ownNode();
+        List<String> nodes = nodes(call, module);
+        var local = new CompletableFuture<ModuleImpact.Node>();
+        var answers = new ArrayList<CompletableFuture<ModuleImpact.Node>>();
+        for (String node : nodes) {
+            answers.add(
+                    node.equals(own)
+                            ? local
+                            : Drafts.ask(query, node, question, call, ModuleImpact.Node::unknown));
+        }
+        if (nodes.contains(own)) {
+            local.complete(
+                    here(
+                            module,
+                            next,
+                            key,
+                            ConfigFinding.of(
+                                    trial(call, next, starts).checkers(scripts.directory()))));
+        }
+        return new ModuleImpact(validation, answers.stream().map(CompletableFuture::join).toList());
+    }
+
+    private Arguments<ModuleImpact.Node> question(
+            Call call, ModuleHome module, byte[] content, String key)
+            throws IOException, CommandFailed {
         // Another node's unapplied edits are no obstacle if they equal the delivered files, which
         // never include the key.
         boolean asSaved =
                 key.isEmpty()
+                        && !call.has(DraftOperations.SCRIPTS)
                         && Arrays.equals(content, EditableFiles.readLimited(module.userconfig()));
-        var question =
-                DraftOperations.MODULE_IMPACT_HERE
-                        .arguments()
-                        .with(Common.MODULE, module.name())
-                        .with(DraftOperations.CONTENT, content)
-                        .with(DraftOperations.MODULE_ID, services.modules().id(module))
-                        .with(DraftOperations.KEY_SIGNATURE, key)
-                        .with(
-                                DraftOperations.SIGNATURE,
-                                asSaved ? new Delivery(services.modules(), module).edited() : null);
-        String own = services.cluster().required().ownNode();
-        var answers = new ArrayList<CompletableFuture<ModuleImpact.Node>>();
-        for (String node : nodes(call, module)) {
-            answers.add(
-                    node.equals(own)
-                            ? CompletableFuture.completedFuture(here(module, next, key, List.of()))
-                            : Drafts.ask(query, node, question, call, ModuleImpact.Node::unknown));
-        }
-        return new ModuleImpact(validation, answers.stream().map(CompletableFuture::join).toList());
+        return DraftOperations.MODULE_IMPACT_HERE
+                .arguments()
+                .with(Common.MODULE, module.name())
+                .with(DraftOperations.CONTENT, content)
+                .with(DraftOperations.MODULE_ID, services.modules().id(module))
+                .with(DraftOperations.KEY_SIGNATURE, key)
+                .with(DraftOperations.LANGUAGE, call.get(DraftOperations.LANGUAGE))
+                .with(
+                        DraftOperations.SIGNATURE,
+                        asSaved ? new Delivery(services.modules(), module).edited() : null);
     }
 
     /** Empty without a key. A key that does not exist yet differs from every signature. */
@@ -169,7 +235,13 @@ public record ModuleDraftHandlers(Services services, ModuleStates states, NodeQu
             } catch (CommandFailed edited) {
                 return refused(module, edited.sentence(), findings);
             }
-            return here(module, next, call.text(DraftOperations.KEY_SIGNATURE), findings);
+            List<Finding> failed =
+                    trial(call, next, call.has(DraftOperations.START_SCRIPTS)).checkers(null);
+            return here(
+                    module,
+                    next,
+                    call.text(DraftOperations.KEY_SIGNATURE),
+                    ConfigFinding.of(checked.with(failed).findings()));
         } catch (IOException failed) {
             return ModuleImpact.Node.unknown(
                     services.cluster().required().ownNode(),
@@ -195,12 +267,13 @@ public record ModuleDraftHandlers(Services services, ModuleStates states, NodeQu
             return node(module, new Verdict(effect, List.of()), List.of(), findings);
         }
         boolean keyChanges = !key.equals(Configuration.keySignature(module.active()));
-        List<String> live =
-                StaticChanges.live(before, next).stream().map(StaticChange::sentence).toList();
+        var changes = new ArrayList<Change>();
+        StaticChanges.live(before, next).forEach(each -> changes.add(Change.of(each, true)));
+        StaticChanges.between(before, next).forEach(each -> changes.add(Change.of(each, false)));
         return node(
                 module,
                 whileRunning(states.of(module.name()), before, next, keyChanges),
-                live,
+                changes,
                 findings);
     }
 
@@ -222,7 +295,7 @@ public record ModuleDraftHandlers(Services services, ModuleStates states, NodeQu
     }
 
     private ModuleImpact.Node node(
-            ModuleHome module, Verdict verdict, List<String> live, List<ConfigFinding> findings)
+            ModuleHome module, Verdict verdict, List<Change> changes, List<ConfigFinding> findings)
             throws IOException, CommandFailed {
         String name = module.name();
         return new ModuleImpact.Node(
@@ -231,8 +304,9 @@ public record ModuleDraftHandlers(Services services, ModuleStates states, NodeQu
                 services.modules().isConfigured(name) ? states.of(name).toString() : null,
                 verdict.effect(),
                 verdict.reasons(),
-                live,
+                changes.stream().filter(Change::live).map(Change::text).toList(),
                 UserSetting.toReset(module),
-                findings);
+                findings,
+                changes);
     }
 }

@@ -1,4 +1,4 @@
-package safekit.node.module.check;
+package safekit.node.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

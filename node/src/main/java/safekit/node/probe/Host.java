@@ -1,4 +1,4 @@
-package safekit.node.module.check;
+package safekit.node.probe;
 
 import java.io.IOException;
 import java.net.InetAddress;

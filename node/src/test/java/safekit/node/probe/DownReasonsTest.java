@@ -1,4 +1,4 @@
-package safekit.node.module.check;
+package safekit.node.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,9 +10,10 @@ import java.net.Socket;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import safekit.core.config.HostAddress;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.xml.Source;
 
@@ -23,18 +24,17 @@ class DownReasonsTest {
     private static final Duration LONG = Duration.ofMinutes(1);
 
     private static String why(Probe probe) {
-        var first = new CompletableFuture<Probe.Answer>();
-        var repeated =
-                new RepeatedProbe("probe", LONG, probe, (_, answer) -> first.complete(answer));
-        repeated.window(1);
-        Probe.Answer answer = first.join();
-        repeated.close();
+        Probe.Answer answer = probe.result();
         assertThat(answer.good()).isFalse();
         return answer.why();
     }
 
+    private static HostAddress address(String host) {
+        return Objects.requireNonNull(HostAddress.parse(host));
+    }
+
     private static Checker.Target here(int port, Duration timeout) {
-        return new Checker.Target(Bench.target("127.0.0.1", port).address(), port, LONG, timeout);
+        return new Checker.Target(address("127.0.0.1"), port, LONG, timeout);
     }
 
     private static Probe module(Checker.Target to) {
@@ -63,7 +63,7 @@ class DownReasonsTest {
     void a_name_is_not_known() {
         var host =
                 new Host(
-                        Bench.target("server.example", 0).address(),
+                        address("server.example"),
                         name -> {
                             throw new UnknownHostException(name);
                         });
@@ -73,7 +73,7 @@ class DownReasonsTest {
 
     @Test
     void an_address_is_missing() {
-        var host = new Host(Bench.target("203.0.113.9", 0).address());
+        var host = new Host(address("203.0.113.9"));
         String missing = "this node has no address 203.0.113.9";
         assertThat(why(InterfaceProbes.link(host))).isEqualTo(missing);
         assertThat(why(InterfaceProbes.address(host))).isEqualTo(missing);

@@ -1,4 +1,4 @@
-package safekit.node.module.check;
+package safekit.node.probe;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
