@@ -127,7 +127,7 @@ test('15.1.2.1 and 15.1.3 a mirror with a virtual IP address and scripts', async
   for (const node of PAIR) await node.sh(`mkdir -p ${directory}`);
   const { wizard, form } = await configure(page, 'mirror', 'mirror');
   await form.fill('Module startup at boot', { 'Startup type': 'Automatic' });
-  await form.fill('Macros', { SERVICES: 'service1, service2' });
+  await form.fill('Monitored services', { Services: 'service1, service2' });
   await form.fill('Virtual IP addresses', { 'Virtual IP address': mirrorIp });
   await form.fill('Replicated directories', { Directory: directory });
   await editScript(wizard, 'start_prim', beginWith('echo started >>/run/mirror.trace'));
@@ -249,7 +249,7 @@ test('15.2.2.1 a farm with one rule, and a macro before <safe>', async ({ page }
   const { wizard, form } = await configure(page, 'farm', 'farm');
   await wizard.editXml((xml) => xml.replace(/(<safe>.*?)(<macro name="SERVICES".*?>)/s, '$2\n$1'));
   await wizard.showForm();
-  await form.fill('Macros', { SERVICES: 'service1, service2' });
+  await form.fill('Monitored services', { Services: 'service1, service2' });
   await form.fill('Virtual IP addresses', { 'Virtual IP address': farmIp });
   await form.setRows(RULES, [rule(9010, 'Source port')]);
   await wizard.apply();

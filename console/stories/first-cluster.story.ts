@@ -19,8 +19,8 @@ test('two fresh nodes become a cluster that runs a mirror', { tag: '@quick' }, a
 
   await newModule(page, 'notes', 'app');
   const wizard = new ModuleWizard(page);
-  await page.getByLabel('VIRTUAL_IP', { exact: true }).fill(lab.virtualIp());
-  await page.getByLabel('DIRECTORY', { exact: true }).fill(lab.replicated);
+  await page.getByLabel('Virtual IP address', { exact: true }).fill(lab.virtualIp());
+  await page.getByLabel('Directory', { exact: true }).fill(lab.replicated);
   await wizard.apply();
   await wizard.firstStart(node1);
 

@@ -75,13 +75,8 @@ test('each field of a mirror explains wrong input', async ({ page }) => {
   await expect(page.getByText('No errors', { exact: true })).toBeVisible();
   await form.fill(VIPS, { Interface: '' });
 
-  await form.fill('Macros', { VIRTUAL_IP: host });
-  for (const field of [
-    form.field('Macros', 'VIRTUAL_IP'),
-    form.field(VIPS, 'Virtual IP address'),
-  ]) {
-    await expect(field).toHaveAccessibleDescription(/is the address of the node node2/);
-  }
+  await form.fill(VIPS, { 'Virtual IP address': host });
+  await expect(page.getByText(/is the address of the node node2/)).toHaveCount(1);
   await form.fill('TCP checkers', { Action: 'Wait until it recovers' });
   await expect(form.field('TCP checkers', 'Action')).toHaveAccessibleDescription(/is unusual/);
 

@@ -47,12 +47,14 @@ test('form and XML are one text, which the product checks', async ({ page }) => 
   await node1.safekit('module', 'install', '-m', 'notes', 'notes.safe');
   const template = await node1.sh(`cat ${XML}`);
   const wizard = await open(page);
-  await page.getByRole('textbox', { name: 'VIRTUAL_IP', exact: true }).fill(lab.virtualIp());
+  await page
+    .getByRole('textbox', { name: 'Virtual IP address', exact: true })
+    .fill(lab.virtualIp());
   await wizard.editXml((xml) =>
     xml.replace('/safekit-notes', lab.replicated).replace('<rfs>', '<rfs><!-- données -->'),
   );
   await wizard.showForm();
-  await expect(page.getByRole('textbox', { name: 'DIRECTORY', exact: true })).toHaveValue(
+  await expect(page.getByRole('textbox', { name: 'Directory', exact: true })).toHaveValue(
     lab.replicated,
   );
   await page.getByRole('textbox', { name: 'PORT', exact: true }).fill('8081');

@@ -1,5 +1,7 @@
 import { Text } from '@codemirror/state';
+import i18next from 'i18next';
 import { expect, it } from 'vitest';
+import english from '../locales/en';
 import { diffRows } from './diffRows';
 import { wordsOf } from './findingText';
 import { difference, rangeOf } from './positions';
@@ -32,11 +34,14 @@ it('numbers the lines of a diff and marks the changed words', () => {
   ]);
 });
 
-it('a finding names lines, and a field does not repeat its attribute', () => {
+it('a finding names lines, and a field does not repeat its attribute', async () => {
+  await i18next.init({ lng: 'en', resources: { en: english } });
   const finding = {
     severity: 'ERROR',
     line: 21,
     column: 3,
+    code: 'INVALID_VALUE',
+    subject: 'x',
     what: "invalid value 'x' for the attribute addr of <to>",
     why: 'it was already given at 19:27',
     correction: 'ping it at 2001:0:5::1',

@@ -46,14 +46,15 @@ export function FormField({ editing, row, field, explained }: Props) {
   const { value, macro } = binding;
   // The product expects the XML's values, which a list shows under other names.
   const findings = atField(editing.findings, row, field).map((finding) =>
-    Array.isArray(field.input) && finding.why.startsWith('expected:')
+    Array.isArray(field.input) && finding.code === 'INVALID_VALUE'
       ? { ...finding, why: t('chooseListed') }
       : finding,
   );
   const invalid = findings.some(({ severity }) => severity === 'ERROR');
   const isMacro = row.name === 'macro';
   const label = isMacro ? macroName(row) : t(`fields.${field.key}.label`);
-  const comment = isMacro && commentAbove(module.text, row);
+  const defined = isMacro ? row : macro;
+  const comment = defined && commentAbove(module.text, defined);
   const help = comment || (explained && t(`fields.${field.key}.help`));
   const expanded = expand(value, module.macros);
   return (

@@ -5,7 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { layoutQuery } from '../api/queries';
 import { FindingList } from '../editor/FindingList';
 import type { Finding } from '../editor/findingText';
-import { elsewhere, place } from './findings';
+import { elsewhere, gather, place } from './findings';
 import './form.css';
 import { FormPanel } from './FormPanel';
 import { freeLan, readModule } from './module';
@@ -21,7 +21,7 @@ interface Props {
 /** A view of userconfig.xml as a form. Each control changes only its own place in the text. */
 export function ModuleForm({ text, onChange, findings: reported }: Props) {
   const { t } = useTranslation('form');
-  const findings = usePlaced(text, reported);
+  const placed = usePlaced(text, reported);
   const lans = useLans();
   const module = readModule(text);
   if ('problem' in module) {
@@ -33,6 +33,7 @@ export function ModuleForm({ text, onChange, findings: reported }: Props) {
     );
   }
   const panels = panelsOf(module.mode, freeLan(module, lans ?? []));
+  const findings = gather(placed, module, panels);
   const others = elsewhere(findings, module, panels);
   const isRefused = others.some(({ severity }) => severity === 'ERROR');
   return (

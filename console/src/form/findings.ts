@@ -1,7 +1,7 @@
 import type { Finding } from '../editor/findingText';
 import { attributeOf, placeAt, readXml, type XmlElement } from '../xml/read';
 import { macroName } from './macros';
-import { fieldsOf, type ModuleText, ownerOf, rowsOf, writtenIn } from './module';
+import { controlsOf, fieldsOf, type ModuleText, ownerOf, rowsOf } from './module';
 import type { Field, Panel } from './panels';
 
 /** A finding with its place in the tree. Unlike a column, that stays right while the user types. */
@@ -24,14 +24,27 @@ export function place(text: string, findings: readonly Finding[]): Placed[] {
   });
 }
 
-/** A macro and the fields that use it share their findings. */
+/** Moves each finding that has no field to the one that sets its macro, and drops repetitions. */
+export function gather(findings: Placed[], module: ModuleText, panels: Panel[]): Placed[] {
+  const controls = controlsOf(module, panels);
+  const moved = findings.map((finding) => {
+    const home =
+      controls.find(({ row, field }) => atField([finding], row, field).length > 0) ??
+      controls.find(
+        ({ macro }) => macro && (finding.macro ?? finding.value)?.includes(`%${macroName(macro)}%`),
+      );
+    const owner = home && ownerOf(home.row, home.field);
+    return owner ? { ...finding, path: pathOf(owner), attribute: home.field.attribute } : finding;
+  });
+  return [
+    ...new Map(moved.map((each) => [[each.path, each.attribute, each.what].join(), each])).values(),
+  ];
+}
+
 export function atField(findings: Placed[], row: XmlElement, field: Field): Placed[] {
   const owner = ownerOf(row, field);
   return findings.filter(
-    ({ path, attribute, value, macro }) =>
-      (macro && macro === writtenIn(row, field)) ||
-      (owner && path === pathOf(owner) && attribute === field.attribute) ||
-      (row.name === 'macro' && value?.includes(`%${macroName(row)}%`)),
+    ({ path, attribute }) => owner && path === pathOf(owner) && attribute === field.attribute,
   );
 }
 

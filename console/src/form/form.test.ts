@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { addRow, chooseFlow, removeRow, setField } from './changes';
-import { atField, atRow, elsewhere, place } from './findings';
-import { expand, macroBehind } from './macros';
+import { atField, atRow, elsewhere, gather, place } from './findings';
+import { expand, macroBehind, macroName } from './macros';
 import { fallbackOf, flowOf, freeLan, hiddenSettings, readModule, rowsOf } from './module';
 import { type Mode, type Panel, panelsOf } from './panels';
 
@@ -148,7 +148,28 @@ test('a row names the settings that only the XML has', () => {
   expect(settings).toEqual([[], ['class="own"', 'atleast="2"']]);
 });
 
-test('a finding goes to its field and macro, else to its row, else to the top', () => {
+test('a macro and its findings appear once', () => {
+  const text = mirror(
+    '<errd><services names="%S%"/></errd><user><var value="%S%"/><var value="%P%"/></user>',
+    '<macro name="S" value="x"/><macro name="P" value="y"/>',
+  );
+  const { module, row, field } = open(text, 'services');
+  const macros = open(text, 'macros');
+  expect(rowsOf(module, macros.panel).map(macroName)).toEqual(['P']);
+  const placed = place(
+    text,
+    ['names=', 'value="%S', 'value="%P'].map((at) => {
+      const column = text.indexOf(at) + 1;
+      return { severity: 'ERROR', line: 1, column, what: 'wrong', why: '', correction: '' };
+    }),
+  );
+  const findings = gather(placed, module, panelsOf('mirror', ''));
+  expect(findings).toHaveLength(2);
+  expect(atField(findings, row, field('services'))).toHaveLength(1);
+  expect(atField(findings, macros.row, macros.field('macro'))).toHaveLength(1);
+});
+
+test('a finding goes to its field, else to its row, else to the top', () => {
   const tcp = '<check><tcp ident="t"><to port="%P%" timeout="x"/></tcp></check><vhost/>';
   const text = mirror(tcp, '<macro name="P" value="x"/>');
   const findings = place(
@@ -159,9 +180,7 @@ test('a finding goes to its field and macro, else to its row, else to the top', 
     }),
   );
   const { module, panel, row, field } = open(text, 'tcp');
-  const macro = open(text, 'macros');
   expect(atField(findings, row, field('port'))).toEqual([findings[0]]);
-  expect(atField(findings, macro.row, macro.field('macro'))).toEqual([findings[0]]);
   expect(atRow(findings, row, panel.fields)).toEqual([findings[1]]);
   expect(elsewhere(findings, module, panelsOf('mirror', ''))).toEqual(findings.slice(2));
 });

@@ -1,6 +1,6 @@
 import { attributeOf, descendantsOf, find, lineAt, readXml, type XmlElement } from '../xml/read';
-import { expand, macrosOf } from './macros';
-import { activeRole, type Field, MACROS, type Mode, MODES, type Panel } from './panels';
+import { expand, macroBehind, macrosOf } from './macros';
+import { activeRole, type Field, MACROS, type Mode, MODES, type Panel, panelsOf } from './panels';
 
 /** A userconfig.xml that the form can show. */
 export interface ModuleText {
@@ -27,9 +27,31 @@ export function readModule(text: string): ModuleText | Unreadable {
   return { text, service, mode, macros };
 }
 
-export function rowsOf({ service, macros }: ModuleText, panel: Panel): XmlElement[] {
-  if (panel === MACROS) return macros;
+/** A macro that a field sets has no row of its own. */
+export function rowsOf(module: ModuleText, panel: Panel): XmlElement[] {
+  const { service, macros, mode } = module;
+  if (panel === MACROS) {
+    const others = panelsOf(mode, '').filter((each) => each !== MACROS);
+    const bound = controlsOf(module, others).map(({ macro }) => macro);
+    return macros.filter((macro) => !bound.includes(macro));
+  }
   return [service, ...descendantsOf(service)].filter(({ name }) => name === panel.element);
+}
+
+/** Each field of each row, with the macro that it sets. */
+export function controlsOf(module: ModuleText, panels: Panel[]) {
+  return panels.flatMap((panel) =>
+    rowsOf(module, panel).flatMap((row) =>
+      fieldsOf(module, panel).map((field) => {
+        const written = field.input === 'flow' ? undefined : writtenIn(row, field);
+        return {
+          row,
+          field,
+          macro: panel === MACROS ? row : macroBehind(written ?? '', module.macros),
+        };
+      }),
+    ),
+  );
 }
 
 /** Only a module that replicates has a replication flow. */

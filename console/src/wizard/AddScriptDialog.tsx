@@ -12,14 +12,16 @@ import { KNOWN_SCRIPTS, knownScript, problemOfName } from './scripts';
 
 interface Props {
   scripts: readonly string[];
+  /** A script that the configuration needs and that is missing. */
+  suggested?: string;
   onAdd: (name: string) => void;
   onClose: () => void;
 }
 
-export function AddScriptDialog({ scripts, onAdd, onClose }: Props) {
+export function AddScriptDialog({ scripts, suggested = '', onAdd, onClose }: Props) {
   const { t } = useTranslation('wizard');
   const id = useId();
-  const [typed, setTyped] = useState('');
+  const [typed, setTyped] = useState(suggested);
   const [isAdded, setAdded] = useState(false);
   const name = typed.trim();
   const problem = name && !isAdded ? problemOfName(name, scripts) : undefined;

@@ -10,6 +10,7 @@ import { useTranslation } from 'react-i18next';
 import { CodeEditor } from '../editor/CodeEditor';
 import type { Finding } from '../editor/findingText';
 import { ModuleForm } from '../form/ModuleForm';
+import { CheckAgain } from './CheckAgain';
 import { ErrorAlert } from '../ui/ErrorAlert';
 import { exists, savedFile, USERCONFIG, withText } from './draft';
 import type { Editing } from './useEditing';
@@ -38,11 +39,7 @@ export function ConfigurationStep({ editing, validation, view, openAt, onView }:
   const onChange = (text: string) => setDraft(withText(draft, saved, USERCONFIG, text));
   return (
     <>
-      <Flex
-        alignItems={{ default: 'alignItemsCenter' }}
-        gap={{ default: 'gapMd' }}
-        flexWrap={{ default: 'nowrap' }}
-      >
+      <Flex alignItems={{ default: 'alignItemsCenter' }} gap={{ default: 'gapMd' }}>
         <ToggleGroup className="sk-wizard-views" aria-label={t('configuration.view')}>
           {VIEWS.map((each) => (
             <ToggleGroupItem
@@ -60,6 +57,9 @@ export function ConfigurationStep({ editing, validation, view, openAt, onView }:
           ))}
         </ToggleGroup>
         <Verdict validation={validation} />
+        {findings.length > 0 && (
+          <CheckAgain isChecking={validation.isChecking} check={validation.refetch} />
+        )}
       </Flex>
       {validation.error && <ErrorAlert error={validation.error} onRetry={validation.refetch} />}
       {view === 'form' ? (

@@ -62,14 +62,19 @@ function SaveButtons({ editing: { draft, saved }, plan, submission }: Omit<Props
   const { t } = useTranslation('wizard');
   const { goToStepByIndex } = useWizardContext();
   const canSave = conflicts(draft, saved).length === 0 && unresolved(draft).length === 0;
-  const canApply = canSave && !plan.impact.isPending && !plan.obstacle;
+  const canApply = canSave && !plan.impact.isPending && !plan.obstacle && plan.risks.areAccepted;
+  const force = plan.risks.findings.length > 0;
   const submit = (action: Submitted['action']) => {
-    submission.mutate({ action, nodes: plan.nodes });
+    submission.mutate({ action, nodes: plan.nodes, force });
     goToStepByIndex(STEPS.indexOf('result') + 1);
   };
   return (
     <>
-      <Button isDisabled={!canApply} onClick={() => submit('apply')}>
+      <Button
+        variant={force ? 'danger' : 'primary'}
+        isDisabled={!canApply}
+        onClick={() => submit('apply')}
+      >
         {t('footer.apply')}
       </Button>
       <Button variant="secondary" isDisabled={!canSave} onClick={() => submit('check')}>

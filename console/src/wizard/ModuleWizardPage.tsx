@@ -92,7 +92,7 @@ function ModuleWizard({ user, module, saved, refetch }: Props) {
     ),
     scripts: <ScriptsStep editing={editing} />,
     key: <KeyStep editing={editing} />,
-    review: <ReviewStep editing={editing} plan={plan} />,
+    review: <ReviewStep {...{ editing, plan, validation }} />,
     result: <ResultStep {...{ editing, submission, validation }} />,
   };
   return (

@@ -7,7 +7,7 @@ import { FindingList } from '../editor/FindingList';
 import { formatList } from '../ui/format';
 import { NodeRow } from './NodeRow';
 import type { NodeImpact } from './plan';
-import { describeChange } from './settingChange';
+import { detailsOf } from './settingChange';
 import type { Plan } from './usePlan';
 
 const VARIANTS = {
@@ -88,14 +88,21 @@ function Line({ variant, text }: { variant: 'success' | 'warning' | 'danger'; te
 function Impact({ impact, known = [] }: { impact: NodeImpact; known?: NodeImpact['findings'] }) {
   const { t } = useTranslation(['wizard', 'form']);
   const switches = SWITCHES.filter((name) => impact.resetSwitches.includes(name));
-  const details = impact.effect === 'LIVE' ? impact.liveChanges : impact.reasons;
+  const details = detailsOf(impact, t);
+  const isRisky =
+    VARIANTS[impact.effect] === 'success' &&
+    [...known, ...impact.findings].some(({ risk }) => risk);
   return (
     <>
-      <Line variant={VARIANTS[impact.effect]} text={t(`impact.${impact.effect}`)} />
+      {isRisky ? (
+        <Line variant="danger" text={t('impact.risky')} />
+      ) : (
+        <Line variant={VARIANTS[impact.effect]} text={t(`impact.${impact.effect}`)} />
+      )}
       {details.length > 0 && (
         <List>
           {details.map((text, index) => (
-            <ListItem key={index}>{describeChange(text, t)}</ListItem>
+            <ListItem key={index}>{text}</ListItem>
           ))}
         </List>
       )}
@@ -109,7 +116,8 @@ function Impact({ impact, known = [] }: { impact: NodeImpact; known?: NodeImpact
       )}
       <FindingList
         findings={impact.findings.filter(
-          ({ line, what }) => !known.some((each) => each.line === line && each.what === what),
+          ({ line, what, risk }) =>
+            !risk && !known.some((each) => each.line === line && each.what === what),
         )}
       />
     </>

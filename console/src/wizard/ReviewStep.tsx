@@ -1,4 +1,5 @@
-import { Alert, Label, Title } from '@patternfly/react-core';
+import { Alert, Checkbox, Flex, Label, Stack, Title } from '@patternfly/react-core';
+import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ActionButton } from '../actions/ActionButton';
 import { FindingList } from '../editor/FindingList';
@@ -10,17 +11,25 @@ import { ErrorAlert } from '../ui/ErrorAlert';
 import { Loaded } from '../ui/Loaded';
 import { Output } from '../ui/Output';
 import { changesOf } from './changes';
+import { CheckAgain } from './CheckAgain';
 import { NodeChoice } from './NodeChoice';
 import type { Obstacle } from './plan';
 import type { Editing } from './useEditing';
 import type { Plan } from './usePlan';
+import type { Validation } from './useValidation';
 
-export function ReviewStep({ editing, plan }: { editing: Editing; plan: Plan }) {
+interface Props {
+  editing: Editing;
+  plan: Plan;
+  validation: Validation;
+}
+
+export function ReviewStep({ editing, plan, validation }: Props) {
   const { t } = useTranslation('wizard');
-  const { module, draft } = editing;
-  const findings = plan.impact.data?.validation.findings ?? [];
+  const { module } = editing;
+  const findings = plan.impact.data?.validation.findings.filter(({ risk }) => !risk) ?? [];
   const hasOnlyNotices = findings.every(({ severity }) => severity === 'NOTICE');
-  const hasScriptEdits = draft.edits.some(({ base }) => base.name.startsWith('bin/'));
+  const check = () => Promise.all([plan.impact.refetch(), validation.refetch()]);
   return (
     <>
       {plan.obstacle && (
@@ -37,6 +46,7 @@ export function ReviewStep({ editing, plan }: { editing: Editing; plan: Plan }) 
           <StopButton module={module} obstacle={plan.obstacle} />
         </Alert>
       )}
+      <Risks risks={plan.risks} />
       {plan.impact.error && <ErrorAlert error={plan.impact.error} onRetry={plan.impact.refetch} />}
       {findings.length > 0 && (
         <section>
@@ -44,10 +54,12 @@ export function ReviewStep({ editing, plan }: { editing: Editing; plan: Plan }) 
             {t(hasOnlyNotices ? 'review.notices' : 'review.findings')}
           </Title>
           <FindingList findings={findings} />
-          {hasScriptEdits && <p className="sk-subtle">{t('review.savedScripts')}</p>}
         </section>
       )}
-      <Title headingLevel="h3">{t('review.nodes')}</Title>
+      <Flex alignItems={{ default: 'alignItemsBaseline' }} gap={{ default: 'gapMd' }}>
+        <Title headingLevel="h3">{t('review.nodes')}</Title>
+        <CheckAgain isChecking={plan.impact.isFetching} check={check} />
+      </Flex>
       <Loaded query={plan.layout}>
         {(layout) => <NodeChoice module={module} layout={layout} plan={plan} />}
       </Loaded>
@@ -59,6 +71,25 @@ export function ReviewStep({ editing, plan }: { editing: Editing; plan: Plan }) 
         </div>
       )}
     </>
+  );
+}
+
+function Risks({ risks: { findings, areAccepted, accept } }: Pick<Plan, 'risks'>) {
+  const { t } = useTranslation('wizard');
+  const id = useId();
+  if (findings.length === 0) return null;
+  return (
+    <Alert variant="danger" isInline role="status" component="p" title={t('review.risks')}>
+      <Stack hasGutter>
+        <FindingList findings={findings} />
+        <Checkbox
+          id={id}
+          label={t('review.acceptRisks')}
+          isChecked={areAccepted}
+          onChange={(_, isOn) => accept(isOn)}
+        />
+      </Stack>
+    </Alert>
   );
 }
 

@@ -7,7 +7,14 @@ import { ConfirmDialog } from '../ui/ConfirmDialog';
 import { find } from '../xml/read';
 import { AddScriptDialog } from './AddScriptDialog';
 import { textOf, withText } from './draft';
-import { knownScript, NEW_SCRIPT, scriptsOf } from './scripts';
+import {
+  checkerPrograms,
+  knownScript,
+  NEW_CHECKER,
+  NEW_SCRIPT,
+  problemOfName,
+  scriptsOf,
+} from './scripts';
 import { type Editing, serviceOf } from './useEditing';
 
 export function ScriptsStep({ editing }: { editing: Editing }) {
@@ -20,6 +27,7 @@ export function ScriptsStep({ editing }: { editing: Editing }) {
   );
   const [isAdding, setAdding] = useState(false);
   const service = serviceOf(xml);
+  const checkers = checkerPrograms(xml);
   return (
     <>
       <Flex alignItems={{ default: 'alignItemsCenter' }} gap={{ default: 'gapSm' }}>
@@ -65,8 +73,10 @@ export function ScriptsStep({ editing }: { editing: Editing }) {
       {isAdding && (
         <AddScriptDialog
           scripts={scripts}
+          suggested={checkers.find((name) => !problemOfName(name, scripts))}
           onAdd={(name) => {
-            setDraft(withText(draft, saved, 'bin/' + name, NEW_SCRIPT));
+            const text = checkers.includes(name) ? NEW_CHECKER : NEW_SCRIPT;
+            setDraft(withText(draft, saved, 'bin/' + name, text));
             setChosen(name);
           }}
           onClose={() => setAdding(false)}

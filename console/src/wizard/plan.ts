@@ -28,6 +28,14 @@ export function obstacleOf(
   return has('BUSY') ? 'busy' : undefined;
 }
 
+/** The findings of all nodes that make an outage likely, each once. */
+export function risksOf(impact: Schema<'ModuleImpact'> | undefined): Schema<'ConfigFinding'>[] {
+  const all = impact
+    ? [impact.validation, ...impact.nodes].flatMap(({ findings }) => findings)
+    : [];
+  return [...new Map(all.filter(({ risk }) => risk).map((each) => [each.what, each])).values()];
+}
+
 /** What a node has reported while applying: the job puts its name before each of these lines. */
 export function linesOfNode(job: Schema<'JobReport'> | undefined, node: string): string[] {
   return (job?.steps ?? [])

@@ -1,3 +1,5 @@
+import { expand, macrosOf } from '../form/macros';
+import { attributeOf, find, readXml } from '../xml/read';
 import { type Draft, type Saved, textOf } from './draft';
 
 /** The scripts that SafeKit runs by their name, the most needed first. */
@@ -21,6 +23,36 @@ export const KNOWN_SCRIPTS = [
 ] as const;
 
 export const NEW_SCRIPT = '#!/bin/sh\n\n';
+
+export const NEW_CHECKER = `#!/bin/sh
+# A custom checker must keep running. Arguments: MODULE RESOURCE [ARGUMENT...]
+module=$1
+resource=$2
+shift 2
+
+is_healthy() {
+    # Replace "true" with a test, such as: curl -fsm 5 http://localhost/ >/dev/null
+    true
+}
+
+reported=
+while :; do
+    if is_healthy "$@"; then result=up; else result=down; fi
+    if [ "$result" != "$reported" ]; then
+        "$SAFE/safekit" set -m "$module" -r "$resource" -v "$result" -i "\${0##*/}" &&
+            reported=$result
+    fi
+    sleep 10
+done
+`;
+
+/** The programs of the custom checkers. */
+export function checkerPrograms(xml = ''): string[] {
+  const { top } = readXml(xml);
+  return find(top, 'safe', 'service', 'check', 'custom').map((checker) =>
+    expand(attributeOf(checker, 'exec') ?? '', macrosOf(top)).trim(),
+  );
+}
 
 export function knownScript(name: string) {
   return KNOWN_SCRIPTS.find((known) => known === name.replace(/\.sh$/, ''));

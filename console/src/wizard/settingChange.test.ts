@@ -1,7 +1,8 @@
 import i18next from 'i18next';
 import { expect, test } from 'vitest';
 import english from '../locales/en';
-import { describeChange } from './settingChange';
+import type { NodeImpact } from './plan';
+import { detailsOf } from './settingChange';
 
 await i18next.init({
   lng: 'en',
@@ -11,21 +12,24 @@ await i18next.init({
 
 test.each([
   [
-    "safe/service/vip/interface_list/interface/real_interface/virtual_addr@addr changes from '10.0.0.1' to '10.0.0.2'",
+    'vip/interface_list/interface/real_interface/virtual_addr@addr',
+    '10.0.0.1',
+    '10.0.0.2',
     'Virtual IP address changes from “10.0.0.1” to “10.0.0.2”.',
   ],
-  [
-    "safe/service/check/tcp/to@port changes from '80' to '81'",
-    'Port (TCP checkers) changes from “80” to “81”.',
-  ],
-  [
-    "safe/service/errd@polltimer is added with '5s'",
-    'The attribute polltimer of <errd> is set to “5s”.',
-  ],
-  ["safe/service/rfs/replicated is added with '/srv'", 'Replicated directories: “/srv” is added.'],
-  ['safe/service/check/ping is removed', 'Ping checkers: an entry is removed.'],
-  ["safe/service/vhost is added with '<vhost>'", '<vhost> is added.'],
-  ['the key changes', 'The key changes.'],
-])('%s', (reported, shown) => {
-  expect(describeChange(reported, i18next.getFixedT('en', ['wizard', 'form']))).toBe(shown);
+  ['check/tcp/to@port', '80', '81', 'Port (TCP checkers) changes from “80” to “81”.'],
+  ['errd@polltimer', '', '5s', 'The attribute polltimer of <errd> is set to “5s”.'],
+  ['rfs/replicated', '', '/srv', 'Replicated directories: “/srv” is added.'],
+  ['check/ping', 'router', '', 'Ping checkers: “router” is removed.'],
+  ['vhost', '', '<vhost>', '<vhost> is added.'],
+])('%s', (path, before, after, shown) => {
+  const impact = {
+    effect: 'NEEDS_STOP',
+    reasons: ['any wording', 'the key changes'],
+    changes: [{ path: 'safe/service/' + path, before, after, live: false, text: 'any wording' }],
+  } as NodeImpact;
+  expect(detailsOf(impact, i18next.getFixedT('en', ['wizard', 'form']))).toEqual([
+    shown,
+    'The key changes.',
+  ]);
 });

@@ -1,10 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { encodeText } from '../api/base64';
 import { api, result } from '../api/client';
 import { layoutQuery } from '../api/queries';
+import type { Finding } from '../editor/findingText';
 import { useLiveQuery, useStatus } from '../live/hooks';
-import { defaultNodes, obstacleOf } from './plan';
+import { draftRequest } from './draftRequest';
+import { defaultNodes, obstacleOf, risksOf } from './plan';
 import { type Editing, modeOf } from './useEditing';
 
 export type Plan = ReturnType<typeof usePlan>;
@@ -21,16 +22,12 @@ export function usePlan({ module, saved, draft, xml }: Editing, isShown: boolean
   const asked = nodes.filter((node) => !down.includes(node)).join(',');
   const impact = useLiveQuery(
     {
-      queryKey: ['wizard', module, 'impact', saved.signature, asked, draft.key, xml],
+      queryKey: ['wizard', module, 'impact', saved.signature, asked, draft, xml],
       queryFn: () =>
         result(
           api().POST('/modules/{module}/config/impact', {
             params: { path: { module } },
-            body: {
-              nodes: asked,
-              key: draft.key,
-              content: xml === undefined ? undefined : encodeText(xml),
-            },
+            body: { nodes: asked, key: draft.key, ...draftRequest(xml, draft) },
           }),
         ),
       enabled: isShown && asked !== '',
@@ -38,5 +35,16 @@ export function usePlan({ module, saved, draft, xml }: Editing, isShown: boolean
     },
     (event) => event.module === module && ['STATE', 'JOB'].includes(event.type),
   );
-  return { layout, nodes, choose, down, impact, obstacle: obstacleOf(nodes, mode, impact.data) };
+  const obstacle = obstacleOf(nodes, mode, impact.data);
+  return { layout, nodes, choose, down, impact, obstacle, risks: useRisks(risksOf(impact.data)) };
+}
+
+/** A consent covers only the risks that were shown when it was given. */
+function useRisks(findings: Finding[]) {
+  const [accepted, setAccepted] = useState<string[]>([]);
+  return {
+    findings,
+    areAccepted: findings.every(({ what }) => accepted.includes(what)),
+    accept: (isOn: boolean) => setAccepted(isOn ? findings.map(({ what }) => what) : []),
+  };
 }

@@ -13,6 +13,8 @@ import type { Editing } from './useEditing';
 export interface Submitted {
   action: 'check' | 'apply';
   nodes: string[];
+  /** Whether the user has accepted the risks that the review showed. */
+  force: boolean;
 }
 
 /** The saved files are no longer those that the user has reviewed. */
@@ -25,7 +27,7 @@ export function useSubmission(editing: Editing) {
   const [isSaved, setSaved] = useState(false);
   const [job, setJob] = useState<Job>();
   const mutation = useMutation({
-    mutationFn: async ({ action, nodes }: Submitted) => {
+    mutationFn: async ({ action, nodes, force }: Submitted) => {
       setSaved(false);
       setJob(undefined);
       await save(editing);
@@ -37,7 +39,7 @@ export function useSubmission(editing: Editing) {
         );
         return { check };
       }
-      const body = { nodes: nodes.join(',') };
+      const body = { nodes: nodes.join(','), strict: !force };
       const request = api().POST('/modules/{module}/config/apply', { params, body });
       const exported = (await runJob(request, undefined, setJob)).result;
       await queryClient.invalidateQueries({ queryKey: layoutQuery.queryKey });

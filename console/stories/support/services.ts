@@ -17,6 +17,7 @@ show)
     shift 3
     for service; do
         state=/run/\${service%.service}.pid
+        [ -x "${COMMANDS}/\${service%.service}" ] || echo LoadState=not-found
         runs && echo ActiveState=active || echo ActiveState=inactive
         echo
     done ;;
