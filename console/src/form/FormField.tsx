@@ -55,7 +55,7 @@ export function FormField({ editing, row, field, explained }: Props) {
   const label = isMacro ? macroName(row) : t(`fields.${field.key}.label`);
   const defined = isMacro ? row : macro;
   const comment = defined && commentAbove(module.text, defined);
-  const help = comment || (explained && t(`fields.${field.key}.help`));
+  const help = (isMacro && comment) || (explained && t(`fields.${field.key}.help`));
   const expanded = expand(value, module.macros);
   return (
     <FormGroup label={label || t('fields.macro.label')} fieldId={id} data-field={field.key}>
@@ -63,7 +63,11 @@ export function FormField({ editing, row, field, explained }: Props) {
       <FormHelperText>
         <HelperText id={id + '-help'} aria-live="polite">
           {help && <HelperTextItem>{help}</HelperTextItem>}
-          {macro && <HelperTextItem>{t('setsMacro', { name: macroName(macro) })}</HelperTextItem>}
+          {macro && (
+            <HelperTextItem>
+              {t('setsMacro', { name: macroName(macro) })} {comment}
+            </HelperTextItem>
+          )}
           {expanded !== value && <HelperTextItem>{t('expanded', { expanded })}</HelperTextItem>}
           {invalid && field.input !== 'flow' && value.trim() === '' ? (
             <HelperTextItem variant="error" screenReaderText={t('severity.ERROR')}>

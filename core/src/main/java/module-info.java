@@ -24,7 +24,6 @@ module safekit.core {
     exports safekit.core.config.module.network;
     exports safekit.core.config.module.replication;
     exports safekit.core.config.module.service;
-    exports safekit.core.config.risk;
     exports safekit.core.config.xml;
     exports safekit.core.config;
     exports safekit.core.delivery;
@@ -46,6 +45,7 @@ module safekit.core {
     exports safekit.core.protection;
     exports safekit.core.quarantine;
     exports safekit.core.replication;
+    exports safekit.core.risk;
     exports safekit.core.script;
     exports safekit.core.snmp;
     exports safekit.core.status;

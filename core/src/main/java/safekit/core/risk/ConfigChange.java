@@ -1,4 +1,4 @@
-package safekit.core.config.risk;
+package safekit.core.risk;
 
 import java.util.LinkedHashMap;
 import java.util.List;

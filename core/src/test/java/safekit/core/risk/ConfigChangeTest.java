@@ -1,4 +1,4 @@
-package safekit.core.config.risk;
+package safekit.core.risk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
