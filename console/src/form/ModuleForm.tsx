@@ -7,7 +7,7 @@ import { FindingList } from '../editor/FindingList';
 import type { Finding } from '../editor/findingText';
 import { ProtectionPanel } from '../protection/ProtectionPanel';
 import { protectionFindings } from '../protection/text';
-import { elsewhere, place } from './findings';
+import { elsewhere, gather, place } from './findings';
 import './form.css';
 import { FormPanel } from './FormPanel';
 import { freeLan, readModule } from './module';
@@ -23,7 +23,7 @@ interface Props {
 /** A view of userconfig.xml as a form. Each control changes only its own place in the text. */
 export function ModuleForm({ text, onChange, findings: reported }: Props) {
   const { t } = useTranslation('form');
-  const findings = usePlaced(text, reported);
+  const placed = usePlaced(text, reported);
   const lans = useLans();
   const module = readModule(text);
   if ('problem' in module) {
@@ -35,6 +35,7 @@ export function ModuleForm({ text, onChange, findings: reported }: Props) {
     );
   }
   const panels = panelsOf(module.mode, freeLan(module, lans ?? []));
+  const findings = gather(placed, module, panels);
   const ofProtection = protectionFindings(text, findings);
   const others = elsewhere(findings, module, panels).filter((each) => !ofProtection.includes(each));
   const isRefused = others.some(({ severity }) => severity === 'ERROR');

@@ -45,6 +45,7 @@ module safekit.core {
     exports safekit.core.protection;
     exports safekit.core.quarantine;
     exports safekit.core.replication;
+    exports safekit.core.risk;
     exports safekit.core.script;
     exports safekit.core.snmp;
     exports safekit.core.status;
