@@ -32,6 +32,7 @@ public final class ApplicationProblems {
                 .here()
                 .in(module)
                 .about(script)
+                .with("advice", phrase("application.exitCode"))
                 .with(
                         "output",
                         quoted.isEmpty() ? Text.empty() : phrase("application.output", quoted))
@@ -43,12 +44,12 @@ public final class ApplicationProblems {
     /**
      * @param error empty if the checker gives no reason
      */
-    public static Problem checkerDown(String module, String resource, String error) {
+    public static Problem checkerDown(String module, String resource, Text error) {
         return ProblemCode.CHECKER_DOWN
                 .here()
                 .in(module)
                 .about(resource)
-                .with("detail", error.isEmpty() ? Text.empty() : phrase("detail", error))
+                .with("detail", error.equals(Text.empty()) ? error : phrase("detail", error))
                 .fixedBy(showLog(module));
     }
 
@@ -62,7 +63,7 @@ public final class ApplicationProblems {
 
     /** A failure that has stopped its module, which can no longer be restarted, only started. */
     public static Problem afterStop(Problem failure) {
-        return failure.fixedBy(showLog(failure.module()));
+        return failure.with("advice", Text.empty()).fixedBy(showLog(failure.module()));
     }
 
     private static Fix showLog(String module) {

@@ -26,7 +26,10 @@ final class MirrorJudge {
 
     MirrorJudge(Judgement.Seen seen) {
         this.seen = seen;
-        this.serving = nodes(each -> each.state().state().serves());
+        // PRIM needs a secondary. Beside ALONE, it is the last report of a node that was just lost.
+        boolean alone = !nodes(each -> each.is(ModuleState.ALONE)).isEmpty();
+        this.serving =
+                nodes(each -> alone ? each.is(ModuleState.ALONE) : each.state().state().serves());
         this.replicated = !nodes(each -> each.copy() != Copy.NONE).isEmpty();
     }
 
@@ -100,6 +103,8 @@ final class MirrorJudge {
                 if (!safe) {
                     problems.add(unconfirmed(server, other));
                 }
+            } else if (condition.is(ModuleState.PRIM)) {
+                problems.add(unconfirmed(server, other));
             } else if (condition.is(ModuleState.SECOND)) {
                 problems.add(copied(other, condition));
             } else if (condition.rule().equals("degraded_server")) {
@@ -121,10 +126,10 @@ final class MirrorJudge {
     }
 
     /** The two nodes report states that do not fit together, so one report is out of date. */
-    private Problem unconfirmed(String server, String secondary) {
+    private Problem unconfirmed(String server, String peer) {
         return ProblemCode.PAIR_UNCONFIRMED
                 .on(server)
-                .about(secondary)
+                .about(peer)
                 .fixedBy(seen.fix(server, "waitstate PRIM"));
     }
 

@@ -16,6 +16,7 @@ import safekit.core.config.module.service.Mode;
 import safekit.core.problem.Problem;
 import safekit.core.problem.ProblemCodec;
 import safekit.core.problem.Severity;
+import safekit.core.problem.Text;
 import safekit.core.status.Acknowledgement;
 import safekit.core.status.ApplicationProblems;
 import safekit.core.status.Condition;
@@ -128,7 +129,8 @@ class ProblemTrackerTest {
 
     @Test
     void a_warning_that_turns_into_an_outage_is_not_resolved_and_the_subject_names_the_cause() {
-        Problem checker = ApplicationProblems.checkerDown("db", "tcp.db", "Connection refused");
+        Problem checker =
+                ApplicationProblems.checkerDown("db", "tcp.db", Text.of("Connection refused"));
         Member stopped = member("node1", ModuleState.STOP, Substate.NotReady);
         assertThat(pass(70, ALONE, stopped)).hasSize(1);
 
@@ -150,7 +152,8 @@ class ProblemTrackerTest {
 
     @Test
     void an_acknowledged_warning_is_neither_repeated_nor_resolved_until_it_gets_worse() {
-        Problem warning = ApplicationProblems.checkerDown("db", "tcp.db", "").reportedBy("node2");
+        Problem warning =
+                ApplicationProblems.checkerDown("db", "tcp.db", Text.of("")).reportedBy("node2");
         Member failing = member("node2", ModuleState.PRIM, Substate.Ready, warning);
         Member accepting =
                 member(
@@ -176,7 +179,7 @@ class ProblemTrackerTest {
 
     @Test
     void a_problem_that_becomes_critical_again_is_reported_again() {
-        Problem warning = ApplicationProblems.checkerDown("db", "tcp.db", "");
+        Problem warning = ApplicationProblems.checkerDown("db", "tcp.db", Text.of(""));
         Member down =
                 member("node2", ModuleState.PRIM, Substate.Ready, warning.with(Severity.CRITICAL));
         assertThat(pass(10, SECOND, down)).hasSize(1);

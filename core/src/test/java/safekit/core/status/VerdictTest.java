@@ -9,10 +9,12 @@ import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.config.module.service.Mode;
 import safekit.core.problem.Problem;
+import safekit.core.problem.Text;
 
 /** Which problem explains which, and what counts as expected. */
 class VerdictTest {
-    private static final Problem CHECKER = ApplicationProblems.checkerDown("db", "tcp.db", "");
+    private static final Problem CHECKER =
+            ApplicationProblems.checkerDown("db", "tcp.db", Text.of(""));
 
     private static Member member(String node, Condition condition, Problem... problems) {
         return new Member(

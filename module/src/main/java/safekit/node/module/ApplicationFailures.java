@@ -16,6 +16,7 @@ import safekit.core.failover.Resources;
 import safekit.core.message.CalledBy;
 import safekit.core.mirror.Order;
 import safekit.core.problem.Problem;
+import safekit.core.problem.Text;
 import safekit.core.status.ApplicationProblems;
 import safekit.node.problem.ProblemFile;
 
@@ -27,7 +28,7 @@ final class ApplicationFailures {
     private final ModuleParts parts;
 
     /** By the checker's resource, its last error. */
-    private final Map<String, String> errors = new HashMap<>();
+    private final Map<String, Text> errors = new HashMap<>();
 
     /** The checkers that were down, and have not been up since. */
     private final Set<String> failing = new TreeSet<>();
@@ -40,7 +41,7 @@ final class ApplicationFailures {
         this.parts = parts;
     }
 
-    void checkerError(String resource, String error) {
+    void checkerError(String resource, Text error) {
         errors.put(resource, error);
     }
 
@@ -116,7 +117,7 @@ final class ApplicationFailures {
                                         ApplicationProblems.checkerDown(
                                                 parts.home().name(),
                                                 resource,
-                                                errors.getOrDefault(resource, "")));
+                                                errors.getOrDefault(resource, Text.empty())));
         return Stream.concat(Stream.ofNullable(missingProcess), checkers)
                 .map(each -> each.with("restarts", parts.maxLoop().restarts()))
                 .toList();

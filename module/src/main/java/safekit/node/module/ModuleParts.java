@@ -19,6 +19,7 @@ import safekit.core.maintenance.Directive;
 import safekit.core.maintenance.Observation;
 import safekit.core.maxloop.LoopGate;
 import safekit.core.message.Message;
+import safekit.core.problem.Text;
 import safekit.core.script.Action;
 import safekit.core.script.ScriptTable;
 import safekit.node.home.ModuleHome;
@@ -308,8 +309,8 @@ final class ModuleParts {
         private String why = "";
 
         @Override
-        public void downBecause(String resource, String reason) {
-            why = reason;
+        public void downBecause(String resource, Text reason) {
+            why = reason.english();
             failures.checkerError(resource, reason);
         }
 

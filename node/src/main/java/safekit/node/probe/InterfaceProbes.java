@@ -1,5 +1,7 @@
 package safekit.node.probe;
 
+import static safekit.core.problem.Text.phrase;
+
 import java.net.InetAddress;
 import java.time.Duration;
 import safekit.linux.net.Interface;
@@ -24,11 +26,7 @@ final class InterfaceProbes {
             if (link == null) {
                 return missing(address);
             }
-            return link.linkUp()
-                    ? Probe.UP
-                    : Probe.Answer.down(
-                            "the link of %s is down: cable, switch or ip link set"
-                                    .formatted(link.name()));
+            return link.linkUp() ? Probe.UP : Probe.Answer.down(phrase("probe.link", link.name()));
         };
     }
 
@@ -41,6 +39,6 @@ final class InterfaceProbes {
     }
 
     private static Probe.Answer missing(InetAddress address) {
-        return Probe.Answer.down("this node has no address " + address.getHostAddress());
+        return Probe.Answer.down(phrase("probe.address", address.getHostAddress()));
     }
 }

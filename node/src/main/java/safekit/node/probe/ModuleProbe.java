@@ -1,6 +1,7 @@
 package safekit.node.probe;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static safekit.core.problem.Text.phrase;
 
 import java.io.EOFException;
 import java.io.IOException;
@@ -11,6 +12,8 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import safekit.core.config.module.checker.Checker;
+import safekit.core.problem.Text;
+import safekit.node.local.Answer;
 import safekit.node.web.PublicPages;
 
 /**
@@ -63,14 +66,12 @@ final class ModuleProbe implements Probe {
         String host = module.to().address().host();
         Matcher status = STATUS.matcher(head.isEmpty() ? "" : head.getFirst());
         if (!status.matches()) {
-            return Answer.down("the answer of %s is not HTTP".formatted(host));
+            return Answer.down(phrase("probe.notHttp", host));
         }
         String code = status.group(1);
         return code.equals("200")
-                ? new Answer(true, epoch(head), "")
-                : Answer.down(
-                        "the module %s is not ready on %s (HTTP %s)"
-                                .formatted(module.name(), host, code));
+                ? new Answer(true, epoch(head), Text.empty())
+                : Answer.down(phrase("probe.module", module.name(), host, code));
     }
 
     private static String epoch(List<String> head) {

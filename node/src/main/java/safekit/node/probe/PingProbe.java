@@ -1,10 +1,13 @@
 package safekit.node.probe;
 
+import static safekit.core.problem.Text.phrase;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import safekit.core.config.module.checker.Checker;
 import safekit.linux.net.Echo;
+import safekit.node.local.Answer;
 
 /** Finds out whether a host answers a ping (ICMP echo). */
 final class PingProbe implements Probe {
@@ -27,8 +30,6 @@ final class PingProbe implements Probe {
     Answer answer(boolean echoed) {
         return echoed
                 ? UP
-                : Answer.down(
-                        "%s answers no ping within %d ms"
-                                .formatted(to.address().host(), to.timeout().toMillis()));
+                : Answer.down(phrase("probe.ping", to.address().host(), to.timeout().toMillis()));
     }
 }

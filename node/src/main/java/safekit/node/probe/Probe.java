@@ -1,29 +1,36 @@
 package safekit.node.probe;
 
+import static safekit.core.problem.Text.phrase;
+
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.Objects;
 import safekit.core.config.module.checker.Checker;
+import safekit.core.problem.Text;
 
 /**
  * Tests one thing outside of the module for a checker, such as a port, a host or an interface. A
  * test may block its thread until its time limit.
  */
 public interface Probe {
-    Answer DOWN = new Answer(false, "", "");
+    Answer DOWN = Answer.down(Text.empty());
 
-    Answer UP = new Answer(true, "", "");
+    Answer UP = new Answer(true, "", Text.empty());
 
     /**
      * The answer to a probe.
      *
      * @param epoch the start that another module told; empty for all other probes
-     * @param why the reason for a failure in a few words; may be empty
+     * @param reason why it failed, in a few words; may be empty
      */
-    record Answer(boolean good, String epoch, String why) {
-        public static Answer down(String why) {
-            return new Answer(false, "", why);
+    record Answer(boolean good, String epoch, Text reason) {
+        public static Answer down(Text reason) {
+            return new Answer(false, "", reason);
+        }
+
+        public String why() {
+            return reason.english();
         }
     }
 
@@ -35,9 +42,9 @@ public interface Probe {
         try {
             return ask();
         } catch (UnknownHostException unnamed) {
-            return Answer.down("nobody knows the name " + unnamed.getMessage());
+            return Answer.down(phrase("probe.name", String.valueOf(unnamed.getMessage())));
         } catch (IOException failed) {
-            return Answer.down(Objects.requireNonNullElse(failed.getMessage(), ""));
+            return Answer.down(Text.of(Objects.requireNonNullElse(failed.getMessage(), "")));
         }
     }
 

@@ -68,7 +68,7 @@ class DownReasonsTest {
                             throw new UnknownHostException(name);
                         });
         assertThat(why(InterfaceProbes.address(host)))
-                .isEqualTo("nobody knows the name server.example");
+                .isEqualTo("the name server.example cannot be resolved");
     }
 
     @Test
@@ -81,8 +81,8 @@ class DownReasonsTest {
 
     @Test
     void a_ping_has_no_echo() {
-        assertThat(new PingProbe(here(0, LONG)).answer(false))
-                .isEqualTo(Probe.Answer.down("127.0.0.1 answers no ping within 60000 ms"));
+        assertThat(new PingProbe(here(0, LONG)).answer(false).why())
+                .isEqualTo("127.0.0.1 answers no ping within 60000 ms");
     }
 
     @Test

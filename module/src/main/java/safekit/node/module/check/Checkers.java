@@ -11,6 +11,7 @@ import safekit.core.checker.Restarts;
 import safekit.core.checker.Windows;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.failover.Resources;
+import safekit.core.problem.Text;
 import safekit.node.probe.Probe;
 
 /**
@@ -41,7 +42,7 @@ public final class Checkers implements AutoCloseable {
         void set(String resource, String value, String checker);
 
         /** Tells why the resource is down. This comes before {@link #set}, each time. */
-        default void downBecause(String resource, String why) {}
+        default void downBecause(String resource, Text reason) {}
 
         /** No checker sets this resource any more. */
         void remove(String resource);
@@ -191,7 +192,7 @@ public final class Checkers implements AutoCloseable {
         for (Entry entry : entries) {
             if (entry.checker.equals(checker) && entry.window == window) {
                 if (!answer.good()) {
-                    results.downBecause(checker.resource(), answer.why());
+                    results.downBecause(checker.resource(), answer.reason());
                 }
                 set(checker, answer.good() ? Resources.UP : Resources.DOWN);
                 if (answer.good()) {
