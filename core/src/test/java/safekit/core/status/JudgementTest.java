@@ -11,6 +11,7 @@ import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.config.module.service.Mode;
 import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
 import safekit.core.status.Condition.Copy;
 import safekit.core.status.Condition.End;
 
@@ -47,6 +48,13 @@ class JudgementTest {
                         "  An administrator stopped it.",
                         "    on node2:  safekit start -m db",
                         "  [STOPPED_ON_REQUEST, warning; manual: problems.md]");
+    }
+
+    @Test
+    void the_last_report_of_a_lost_primary_is_no_split_brain() {
+        assertThat(only(mirror(PRIM, ALONE)).code()).isEqualTo(ProblemCode.PAIR_UNCONFIRMED);
+        assertThat(mirror(PRIM, ALONE).modules().getFirst().serving()).containsExactly("node2");
+        assertThat(only(mirror(ALONE, ALONE)).code()).isEqualTo(ProblemCode.SPLIT_BRAIN);
     }
 
     @Test

@@ -20,6 +20,7 @@ import safekit.core.config.module.address.LocalAddress;
 import safekit.core.config.module.address.VirtualIp;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.problem.Language;
+import safekit.core.problem.Text;
 import safekit.core.risk.ConfigChange;
 import safekit.core.risk.Risks;
 import safekit.linux.net.AddressProbe;
@@ -176,7 +177,8 @@ public final class ChangeTrial {
         return CompletableFuture.supplyAsync(
                         probe::result,
                         Thread.ofPlatform().name("trial of " + checker.resource()).daemon()::start)
-                .completeOnTimeout(Probe.Answer.down("timeout"), CHECKER_SECONDS, TimeUnit.SECONDS);
+                .completeOnTimeout(
+                        Probe.Answer.down(Text.of("timeout"), CHECKER_SECONDS, TimeUnit.SECONDS));
     }
 
     /** The program is not started, because it would set the resource of the running module. */
