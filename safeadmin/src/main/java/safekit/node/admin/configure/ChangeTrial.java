@@ -178,7 +178,7 @@ public final class ChangeTrial {
                         probe::result,
                         Thread.ofPlatform().name("trial of " + checker.resource()).daemon()::start)
                 .completeOnTimeout(
-                        Probe.Answer.down(Text.of("timeout"), CHECKER_SECONDS, TimeUnit.SECONDS));
+                        Probe.Answer.down(Text.of("timeout")), CHECKER_SECONDS, TimeUnit.SECONDS);
     }
 
     /** The program is not started, because it would set the resource of the running module. */
