@@ -29,7 +29,7 @@ import safekit.core.status.StatusText;
 import safekit.core.status.Verdict;
 
 /**
- * The result of {@code status}. docs/manual/status.md describes its members.
+ * The result of {@code status}. docs/protocol/formats.md describes its members.
  *
  * @param level {@code well}, {@code attention} or {@code down}
  * @param node the node that produced the report; empty without a cluster
