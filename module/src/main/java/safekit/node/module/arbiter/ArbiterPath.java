@@ -9,7 +9,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.api.cluster.LockReply;
-import safekit.core.bytes.Refusal;
+import safekit.core.bytes.Refusal.Reason;
 import safekit.core.bytes.Refused;
 import safekit.core.local.LocalMessage.Request;
 import safekit.core.local.Refusal;
@@ -99,7 +99,7 @@ final class ArbiterPath {
         } catch (Refused refused) {
             failures.accept(
                     this,
-                    refused.reason() == Refusal.Reason.WRONG_KEY
+                    refused.reason() == Reason.WRONG_KEY
                             ? "it has another cluster key: run safekit cluster state"
                             : where + refused.refusal().sentence());
         }
