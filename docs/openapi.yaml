@@ -3412,6 +3412,146 @@ paths:
                 $ref: '#/components/schemas/BootSettings'
         default:
           $ref: '#/components/responses/Problem'
+  /modules/{module}/drill:
+    post:
+      operationId: postModuleDrill
+      tags:
+      - maintenance
+      summary: Test the failover of a mirror on the real cluster
+      description: Switches over and back, kills the application, and measures each outage. The command shows its plan and asks first. If the drill fails or is interrupted, it restores the initial roles and the exit code is 1.
+      x-role: Control
+      x-operation: drill
+      x-command: safekit drill -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                loss:
+                  type: boolean
+                  description: Also simulate the loss of the primary; with fencing, it is really powered off
+                port:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  description: The TCP port to probe on the virtual IP address, if not that of the module's TCP checker
+                probe:
+                  type: string
+                  description: Probe with this shell command, which runs as root; needs the role Admin
+                seconds:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  default: 120
+                  description: How long the application may take to answer again, from 1 to 3600
+                dryRun:
+                  type: boolean
+                  description: Check only, and change nothing
+                yes:
+                  type: boolean
+                  description: Agree to the outages without being asked
+                language:
+                  type: string
+                  enum:
+                  - en
+                  - fr
+                  default: en
+                  description: The language of the problems
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+                accept:
+                  type: array
+                  items:
+                    type: string
+                    enum:
+                    - data-loss
+                  description: The risks that you accept; the only one is data-loss
+              additionalProperties: false
+            example: {}
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                anyOf:
+                - allOf:
+                  - $ref: '#/components/schemas/JobReport'
+                  - properties:
+                      result:
+                        $ref: '#/components/schemas/DrillReport'
+                - $ref: '#/components/schemas/DrillReport'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/drill/report:
+    get:
+      operationId: getModuleDrillReport
+      tags:
+      - maintenance
+      summary: Show the report of the latest failover drill
+      description: The exit code is 1 if that drill has failed or was interrupted.
+      x-role: Monitor
+      x-operation: drill report
+      x-command: safekit drill report -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: language
+        in: query
+        description: The language of the problems
+        schema:
+          type: string
+          enum:
+          - en
+          - fr
+          default: en
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/DrillReport'
+        default:
+          $ref: '#/components/responses/Problem'
   /modules/{module}/clean:
     post:
       operationId: postModuleClean
@@ -7688,6 +7828,10 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/ClusterStatusFinding'
+        drills:
+          type: array
+          items:
+            $ref: '#/components/schemas/PassedDrill'
       required:
       - level
       - exit
@@ -8053,6 +8197,128 @@ components:
     Done:
       type: object
       properties: {}
+    DrillOutage:
+      type: object
+      properties:
+        detectionMillis:
+          type: integer
+          format: int64
+        stopMillis:
+          type: integer
+          format: int64
+        startMillis:
+          type: integer
+          format: int64
+        answerMillis:
+          type: integer
+          format: int64
+    DrillReport:
+      type: object
+      properties:
+        id:
+          type: integer
+          format: int64
+        module:
+          type: string
+        node:
+          type: string
+        author:
+          type: string
+        started:
+          type: string
+        primary:
+          type: string
+        secondary:
+          type: string
+        probe:
+          type: string
+        outcome:
+          type: string
+          enum:
+          - PLANNED
+          - RUNNING
+          - PASSED
+          - FAILED
+          - INTERRUPTED
+        steps:
+          type: array
+          items:
+            $ref: '#/components/schemas/DrillReportStep'
+        notes:
+          type: array
+          items:
+            type: string
+        failure:
+          $ref: '#/components/schemas/DrillReportFailure'
+        roles:
+          type: string
+          enum:
+          - RESTORED
+          - PENDING
+          - NOT_RESTORED
+      required:
+      - id
+      - module
+      - node
+      - author
+      - started
+      - primary
+      - secondary
+      - probe
+      - outcome
+      - steps
+      - notes
+      - roles
+    DrillReportFailure:
+      type: object
+      properties:
+        code:
+          type: string
+        what:
+          type: string
+        cause:
+          type: string
+        steps:
+          type: array
+          items:
+            $ref: '#/components/schemas/Remedy'
+        manual:
+          type: string
+      required:
+      - code
+      - what
+      - cause
+      - steps
+      - manual
+    DrillReportStep:
+      type: object
+      properties:
+        step:
+          type: string
+          enum:
+          - HEALTH
+          - SWITCHOVER
+          - SWITCHBACK
+          - KILL
+          - LOSS
+          - FAILBACK
+          - VERIFY
+        title:
+          type: string
+        outcome:
+          type: string
+          enum:
+          - PLANNED
+          - RUNNING
+          - PASSED
+          - FAILED
+          - INTERRUPTED
+        outage:
+          $ref: '#/components/schemas/DrillOutage'
+      required:
+      - step
+      - title
+      - outcome
     Event:
       type: object
       properties:
@@ -8975,6 +9241,19 @@ components:
       required:
       - node
       - state
+    PassedDrill:
+      type: object
+      properties:
+        module:
+          type: string
+        time:
+          type: string
+        configurationChanged:
+          type: boolean
+      required:
+      - module
+      - time
+      - configurationChanged
     Ports:
       type: object
       properties:

@@ -17,6 +17,7 @@ module safekit.api {
     exports safekit.api.init;
     exports safekit.api.control;
     exports safekit.api.data;
+    exports safekit.api.drill;
     exports safekit.api.job;
     exports safekit.api.monitoring;
     exports safekit.api.notification;

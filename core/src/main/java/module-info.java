@@ -27,6 +27,7 @@ module safekit.core {
     exports safekit.core.config.xml;
     exports safekit.core.config;
     exports safekit.core.delivery;
+    exports safekit.core.drill;
     exports safekit.core.failover;
     exports safekit.core.farm;
     exports safekit.core.generation;

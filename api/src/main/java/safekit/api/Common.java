@@ -61,6 +61,9 @@ public final class Common {
     public static final Parameter<Boolean> DRY_RUN =
             Parameter.flag("check").described("check only, and change nothing");
 
+    /** {@link #DRY_RUN} for a command that offers it as an option. */
+    public static final Parameter<Boolean> DRY_RUN_OPTION = DRY_RUN.asOption("--dry-run");
+
     /** The parameters that every request may carry without its operation declaring them. */
     static final List<Parameter<?>> IMPLICIT =
             List.of(

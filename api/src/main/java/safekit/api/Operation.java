@@ -105,6 +105,11 @@ public record Operation<R extends Result>(
         return kind == Kind.ACTION && !is(Trait.UNAUDITED);
     }
 
+    /** Whether a call can ask for {@link Common#DRY_RUN}. */
+    public boolean hasDryRun() {
+        return parameters.contains(Common.DRY_RUN) || parameters.contains(Common.DRY_RUN_OPTION);
+    }
+
     /** Whether a call gets a job. */
     public boolean isJob() {
         return kind == Kind.ACTION && !is(Trait.IMMEDIATE) && !is(Trait.PEER);

@@ -20,6 +20,7 @@ import safekit.api.Operation;
 import safekit.api.Operation.Trait;
 import safekit.api.Parameter;
 import safekit.api.catalog.CleanupOperations;
+import safekit.api.catalog.DrillOperations;
 import safekit.api.catalog.InitOperations;
 import safekit.core.base.ModuleState;
 import safekit.core.local.LocalMessage.Request;
@@ -165,6 +166,11 @@ public final class Main {
         String urls = OnNodes.urls(arguments);
         if (urls != null && OtherCluster.isNamed(urls, var)) {
             return OtherCluster.ofThisProcess(safe).run(urls, operation, words);
+        }
+        if (operation.name().equals(DrillOperations.DRILL.name())
+                && !json
+                && DrillConsent.isNeeded(words)) {
+            return DrillConsent.ask(socket, request(operation, words));
         }
         if (Collector.runs(operation, arguments)) {
             return Collector.run(safe, var, request(operation, words));

@@ -21,6 +21,7 @@ public final class Catalog {
         add(JobOperations.SUBJECT);
         add(MaintenanceOperations.SUBJECT);
         add(SwitchOperations.SUBJECT);
+        add(DrillOperations.SUBJECT);
         add(UpgradeOperations.SUBJECT);
         add(CleanupOperations.SUBJECT);
         add(InitOperations.SUBJECT);

@@ -33,6 +33,7 @@ import safekit.core.status.Verdict;
  * @param level {@code well}, {@code attention} or {@code down}
  * @param node the node that produced the report; empty without a cluster
  * @param matters problems and notices, the most serious first
+ * @param drills of this node's modules; null if none has passed one
  */
 public record ClusterStatus(
         String level,
@@ -40,7 +41,8 @@ public record ClusterStatus(
         String node,
         List<Node> nodes,
         List<Module> modules,
-        List<Finding> matters)
+        List<Finding> matters,
+        @Nullable List<PassedDrill> drills)
         implements Result {
 
     /**
@@ -191,7 +193,13 @@ public record ClusterStatus(
                 report.modules().stream().map(line -> module(line, report.members())).toList(),
                 report.problems().stream()
                         .map(each -> finding(each, report, commands, language, nowSeconds))
-                        .toList());
+                        .toList(),
+                null);
+    }
+
+    public ClusterStatus withDrills(List<PassedDrill> passed) {
+        return new ClusterStatus(
+                level, exit, node, nodes, modules, matters, passed.isEmpty() ? null : passed);
     }
 
     private static Module module(Verdict.Line line, List<Member> members) {
@@ -298,7 +306,11 @@ public record ClusterStatus(
                             protection == null ? null : protection.toSummary()));
         }
         new StatusText(node, lines, matters.stream().map(Finding::toPayload).toList())
-                .lines((severity, text) -> out.paint(highlight(severity), text))
+                .lines(
+                        (severity, text) -> out.paint(highlight(severity), text),
+                        drills == null
+                                ? List.of()
+                                : drills.stream().map(PassedDrill::sentence).toList())
                 .forEach(out::line);
     }
 

@@ -28,27 +28,27 @@ public final class DataLoss {
 
     private static final Map<String, Risk> RISKS =
             Map.of(
-                    "primforce", Risk.of("the changes that only the other node has"),
+                    "primforce",
+                    Risk.of("the changes that only the other node has"),
                     "second",
-                            Risk.of(
-                                    "the replicated files that only this node has",
-                                    "discard",
-                                    "fullsync"),
+                    Risk.of("the replicated files that only this node has", "discard", "fullsync"),
                     "secondforce",
-                            Risk.of(
-                                    "this node's own changes, and files older than the date that its backup lacks"),
+                    Risk.of(
+                            "this node's own changes, and files older than the date that its backup lacks"),
+                    "drill",
+                    Risk.of("the writes that the application has not synced", "loss"),
                     "quarantine purge",
-                            Risk.of("the files in the quarantine, which may be the only copy"),
+                    Risk.of("the files in the quarantine, which may be the only copy"),
                     "module install",
-                            Risk.of(
-                                    "the edits of the module's files that were never applied",
-                                    "reinstall"),
+                    Risk.of("the edits of the module's files that were never applied", "reinstall"),
                     "module uninstall",
-                            Risk.of(
-                                    "the module's configuration and scripts, because no backup is made",
-                                    "discard"),
-                    "rfssync external", BACKUP,
-                    "rfssync -d", BACKUP);
+                    Risk.of(
+                            "the module's configuration and scripts, because no backup is made",
+                            "discard"),
+                    "rfssync external",
+                    BACKUP,
+                    "rfssync -d",
+                    BACKUP);
 
     private DataLoss() {}
 

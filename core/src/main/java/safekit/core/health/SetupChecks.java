@@ -3,9 +3,13 @@ package safekit.core.health;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.Errd;
 import safekit.core.config.module.checker.Checker;
+import safekit.core.config.module.service.Mode;
+import safekit.core.drill.Drill;
+import safekit.core.drill.DrillRecord;
 import safekit.core.problem.Fix;
 import safekit.core.problem.Problem;
 import safekit.core.problem.ProblemCode;
@@ -27,6 +31,28 @@ public final class SetupChecks {
             risks.add(ProblemCode.APPLICATION_NOT_MONITORED.problem());
         }
         return risks.stream().<Fact>map(Fact.Risk::new).toList();
+    }
+
+    /** The risk that no drill has proved the failover of the configuration with this signature. */
+    public static List<Fact> ofDrills(
+            String module, ModuleConfig config, @Nullable DrillRecord stored, String signature) {
+        if (config.mode() != Mode.MIRROR) {
+            return List.of();
+        }
+        if (stored != null && stored.drill().outcome() == Drill.Outcome.FAILED) {
+            return risk(ProblemCode.DRILL_FAILED, "safekit drill report -m " + module);
+        }
+        DrillRecord.Pass pass = stored == null ? null : stored.lastPass();
+        if (pass != null && pass.signature().equals(signature)) {
+            return List.of();
+        }
+        return risk(
+                pass == null ? ProblemCode.DRILL_MISSING : ProblemCode.DRILL_OUTDATED,
+                "safekit drill -m " + module);
+    }
+
+    private static List<Fact> risk(ProblemCode code, String command) {
+        return List.of(new Fact.Risk(code.problem().fixedBy(Fix.run(command))));
     }
 
     private static boolean monitorsApplication(ModuleConfig config) {

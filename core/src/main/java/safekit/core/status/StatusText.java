@@ -17,8 +17,14 @@ public record StatusText(String self, List<Line> modules, List<ProblemPayload> p
      * @param paint highlights words according to how good or bad their news is
      */
     public List<String> lines(BiFunction<Severity, String, String> paint) {
+        return lines(paint, List.of());
+    }
+
+    /** The same with further sentences below the table. */
+    public List<String> lines(BiFunction<Severity, String, String> paint, List<String> remarks) {
         List<String> text = modules.isEmpty() ? new ArrayList<>() : table(paint);
         List<String> notes = notes();
+        remarks.forEach(remark -> wrap("", remark, notes));
         if (!notes.isEmpty()) {
             text.add("");
             text.addAll(notes);

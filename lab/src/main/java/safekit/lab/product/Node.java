@@ -273,7 +273,8 @@ public final class Node {
         return look("get", "-r", name).strip();
     }
 
-    private String look(String... words) {
+    /** The output of a query about the module; empty if it fails. Cheap enough for polling. */
+    public String look(String... words) {
         var line = new ArrayList<>(List.of(words));
         line.addAll(List.of("-m", module));
         return questions.ask(line);

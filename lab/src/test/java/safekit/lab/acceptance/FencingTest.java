@@ -128,6 +128,27 @@ class FencingTest extends OnTwoNodes {
     }
 
     @Test
+    void a_drill_announces_the_power_off_and_passes_when_the_node_is_back() throws IOException {
+        Node primary = protectedBy(fencing(""));
+        Node secondary = pair.peer(primary);
+        String port = "" + NotesModule.PORT;
+        String[] plan = {"drill", "--dry-run", "--lose-primary", "--port", port};
+        Drills.awaitReadiness(secondary);
+        assertThat(primary.attempt(plan).err()).contains("run this drill on " + secondary.name());
+        assertThat(secondary.attempt(plan).out()).contains("POWERS OFF " + primary.name());
+
+        Drills.launch(secondary, "--port", port);
+        Await.until(
+                "the drill asks for power",
+                Drills.RECOVERY,
+                () -> secondary.sh("grep -q 'Power it on' drill.out").succeeded());
+        assertThat(hypervisor.takePoweredOff()).containsExactly(primary.name());
+        primary.boot();
+        Drills.leavesNothing(primary, secondary);
+        assertThat(primary.attempt("drill", "report").out()).contains(": passed");
+    }
+
+    @Test
     void the_secondary_waits_while_fencing_fails_and_takes_over_when_it_succeeds()
             throws IOException {
         Node primary = protectedBy(fencing(""));

@@ -1,5 +1,6 @@
 package safekit.node.admin;
 
+import safekit.node.admin.drill.DrillHandlers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -116,7 +117,7 @@ final class Daemon implements AutoCloseable {
     private final BootMark bootMark;
     private final BootStarts bootStarts;
     private final VolumeWatch volumes;
-    private final Watchdogs watchdogs;
+    private final Watchdogs watchdogs; private final DrillHandlers drills;
     private final ScheduledExecutorService later =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("boot").daemon().factory());
@@ -223,8 +224,11 @@ final class Daemon implements AutoCloseable {
         this.snmp = new SnmpExport(home, events.bus(), supervisor.settings().sight(), dispatcher);
         this.notifications = new Notifications(home, cluster, web.entries());
         this.watchdogs = new Watchdogs(home, modules, supervisor::wanted, problems);
-        this.shared = register(services, parts.records());
+        this.drills = drills(parts.records()); this.shared = register(services, parts.records());
     }
+
+private DrillHandlers drills(Records records) { var query = new NodeQuery(home, cluster, here);
+return new DrillHandlers(new DrillHandlers.Parts(home, modules, cluster, supervisor, bootStarts, records, query, handlers, problems)); }
 
     private HandlerParts register(Services services, Records records) {
         var query = new NodeQuery(home, cluster, here);
@@ -263,7 +267,7 @@ final class Daemon implements AutoCloseable {
     public LocalServer open() throws IOException {
         Files.createDirectories(home.cluster());
         FileModes.restrict(home, modules);
-        configParts.recover();
+        configParts.recover(); drills.load();
         boolean _ = maintenance.reconcile();
         loadCluster(true);
         boolean boot = bootMark.isNewBoot();
@@ -280,7 +284,7 @@ final class Daemon implements AutoCloseable {
         problems.addSource(
                 "the host names", () -> ClusterChecks.unresolvedNames(cluster.current()));
         topology.recover();
-        health.start(problems);
+        health.start(problems); drills.start();
         snmp.start(shared::lastKnownStatus);
         web.start(problems);
         notifications.start(problems);

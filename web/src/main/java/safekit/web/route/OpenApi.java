@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import safekit.api.Common;
 import safekit.api.Operation;
 import safekit.api.Parameter;
 import safekit.api.job.JobReport;
@@ -250,7 +249,7 @@ public final class OpenApi {
         Class<?> result = route.operation().resultType();
         var typedResult = object("properties", object("result", schemas.reference(result)));
         var ended = object("allOf", List.of(schemas.reference(JobReport.class), typedResult));
-        if (route.fields().containsValue(Common.DRY_RUN)) {
+        if (route.operation().hasDryRun()) {
             ended = object("anyOf", List.of(ended, schemas.reference(result)));
         }
         var started =

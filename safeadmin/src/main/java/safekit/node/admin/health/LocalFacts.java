@@ -1,5 +1,6 @@
 package safekit.node.admin.health;
 
+import safekit.node.admin.drill.DrillStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,7 +71,7 @@ public final class LocalFacts {
         running.forEach((topic, task) -> facts.addAll(await(topic, task)));
         probe.seriousProblems(module).forEach(problem -> facts.add(new Fact.Reported(problem)));
         if (full) {
-            facts.addAll(SetupChecks.of(module, config, probe.survivesReboot(home.module(module))));
+            facts.addAll(SetupChecks.of(module, config, probe.survivesReboot(home.module(module)))); facts.addAll(DrillStore.risks(home.module(module), config));
         }
         Optional<Condition> after = condition(module);
         if (after.isPresent() && after.map(Condition::state).equals(before.map(Condition::state))) {

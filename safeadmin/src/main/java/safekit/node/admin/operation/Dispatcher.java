@@ -170,7 +170,7 @@ public final class Dispatcher {
     }
 
     private static boolean isDryRun(Call call) {
-        return call.operation().parameters().contains(Common.DRY_RUN) && call.has(Common.DRY_RUN);
+        return call.operation().hasDryRun() && call.has(Common.DRY_RUN);
     }
 
     private int audited(Call call, IntSupplier command) {

@@ -1,5 +1,7 @@
 package safekit.node.admin.supervision;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,6 +75,10 @@ public final class SupervisedProcess {
     private volatile long stuckMillis;
 
     private final @Nullable StartProgress progress;
+
+/** Completes when the peer may learn that a drill has killed the process. */
+private final CompletableFuture<Boolean> silence = new CompletableFuture<>();
+private volatile boolean drilled;
 
     private SupervisedProcess(
             ModuleHome module,
@@ -215,8 +221,14 @@ public final class SupervisedProcess {
         if (byForce) {
             forced = true;
         }
-        unwanted = true;
-    }
+        unwanted = true; endSilence(); }
+
+void beginSilence(Duration limit) { drilled = true; var _ = silence.completeOnTimeout(true, limit.toMillis(), TimeUnit.MILLISECONDS); }
+
+/** Ends what {@link Supervisor#killSilently} has begun, if anything. */
+public void endSilence() { if (drilled) { silence.complete(true); } }
+
+void awaitEndOfSilence() { if (drilled) { var _ = silence.join(); } }
 
     /**
      * Takes what the process says with each sign of life: whether it will stop by itself, for
@@ -259,7 +271,7 @@ public final class SupervisedProcess {
         return killedEarly ? List.of(cause(code), tooShort()) : List.of(cause(code));
     }
 
-    private String cause(int code) {
+    private String cause(int code) { if (drilled) { return "the process of the module was killed by a failover drill"; }
         if (stuckMillis > 0) {
             return "the process of the module was starting, made no progress for %d ms and was killed"
                     .formatted(stuckMillis);

@@ -1,5 +1,7 @@
 package safekit.node.admin.handler.monitoring;
 
+import safekit.node.admin.drill.DrillStore;
+import safekit.api.monitoring.PassedDrill;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,13 +57,23 @@ public record StatusHandlers(
                                 status(call),
                                 SuggestedCommands::parse,
                                 Language.of(call.get(MonitoringOperations.PROBLEM_LANGUAGE)),
-                                Dates.now().getEpochSecond()));
+                                Dates.now().getEpochSecond()).withDrills(passedDrills(call)));
         handlers.add(
                 MonitoringOperations.STATUS_NODE,
                 _ -> new NodeStatus(MemberText.print(local.asMember(""))));
     }
 
-    /** Before it reports that all is well, it has the other nodes confirm that. */
+    private List<PassedDrill> passedDrills(Call call) throws IOException {
+var passed = new ArrayList<PassedDrill>();
+for (String name : modules.configured()) {
+boolean wanted = !call.has(Common.MODULE) || name.equals(call.module());
+PassedDrill drill = wanted ? DrillStore.lastPass(home.module(name)) : null;
+if (drill != null) { passed.add(drill); }
+}
+return passed;
+}
+
+/** Before it reports that all is well, it has the other nodes confirm that. */
     Verdict status(Call call) throws IOException, CommandFailed {
         String module = call.has(Common.MODULE) ? Modules.valid(call.module()) : null;
         Cluster applied = cluster.current();

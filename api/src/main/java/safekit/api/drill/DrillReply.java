@@ -1,0 +1,19 @@
+package safekit.api.drill;
+
+import org.jspecify.annotations.Nullable;
+import safekit.api.Printer;
+import safekit.api.Result;
+import safekit.core.drill.DrillView;
+
+/**
+ * A node's answer to a request of a drill.
+ *
+ * @param view the answer to {@code VIEW}
+ * @param finding the victim's name, or what a check has found wrong; null if there is nothing
+ */
+public record DrillReply(@Nullable DrillView view, @Nullable String finding) implements Result {
+    @Override
+    public void print(Printer out) {
+        out.line(toString());
+    }
+}

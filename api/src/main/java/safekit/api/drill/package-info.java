@@ -1,0 +1,2 @@
+/** The results of failover drills. */
+package safekit.api.drill;

@@ -1,0 +1,48 @@
+package safekit.cli;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import safekit.api.Common;
+import safekit.api.catalog.DrillOperations;
+import safekit.core.local.LocalMessage.Request;
+
+/** Shows the plan of a drill, and runs the drill if the user agrees. */
+final class DrillConsent {
+    private static final String YES = DrillOperations.YES.key() + "=on";
+    private static final String DRY_RUN = Common.DRY_RUN.key() + "=on";
+
+    private DrillConsent() {}
+
+    static boolean isNeeded(List<String> words) {
+        return !words.contains(YES) && !words.contains(DRY_RUN);
+    }
+
+    static int ask(Path socket, Request request)
+            throws IOException, Client.NotRunning, InterruptedException {
+        int code = new Client(socket).ask(with(request, DRY_RUN));
+        if (code != 0) {
+            return code;
+        }
+        System.out.print("\nType yes to begin: ");
+        System.out.flush();
+        String answer =
+                new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
+                        .readLine();
+        if (answer == null || !answer.strip().equalsIgnoreCase("yes")) {
+            System.out.println("Nothing was changed. In a script, add --yes.");
+            return Main.FAILURE;
+        }
+        return new Client(socket).ask(with(request, YES));
+    }
+
+    private static Request with(Request request, String word) {
+        var words = new ArrayList<>(request.arguments());
+        words.add(word);
+        return new Request(request.user(), request.directory(), request.environment(), words);
+    }
+}

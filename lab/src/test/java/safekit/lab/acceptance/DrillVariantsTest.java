@@ -1,0 +1,46 @@
+package safekit.lab.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import safekit.lab.host.Await;
+import safekit.lab.product.NotesModule;
+import safekit.lab.product.Pair;
+
+/** Drills on pairs that need a lab of their own. */
+@Tag("lab")
+@Tag("slow")
+class DrillVariantsTest {
+    private static final String[] DRILL = {
+        "drill", "--yes", "--lose-primary", "--port", "" + NotesModule.PORT
+    };
+
+    @Test
+    void the_simulated_loss_goes_through_the_arbiter() {
+        try (Pair pair =
+                Pair.open(NotesModule.quick().withArbiter(Await.patient(Duration.ofMillis(700))))) {
+            pair.paired();
+            Drills.awaitReadiness(pair.node2());
+            pair.node2()
+                    .order(DRILL)
+                    .logged("The arbiter has granted the lock: continuing without node1");
+            Drills.leavesNothing(pair.node1(), pair.node2());
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(
+            named = "safekit.older",
+            matches = ".+",
+            disabledReason = "needs the tree of a release without drills")
+    void an_older_peer_prevents_a_drill() {
+        try (Pair pair = Pair.open(NotesModule.quick())) {
+            pair.paired();
+            assertThat(pair.node1().attempt(DRILL).err())
+                    .contains("node2 runs an older release", "safekit upgrade plan");
+        }
+    }
+}
