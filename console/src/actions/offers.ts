@@ -17,7 +17,9 @@ const NODE_PAGES: Record<string, 'logs' | 'resources'> = {
   waitstate: 'logs',
   state: 'resources',
 };
-const MODULE_PAGES: Record<string, 'timeline' | 'health' | 'quarantine'> = {
+const MODULE_PAGES: Record<string, 'timeline' | 'health' | 'drill' | 'quarantine'> = {
+  drill: 'drill',
+  'drill report': 'drill',
   why: 'timeline',
   healthcheck: 'health',
   'quarantine list': 'quarantine',

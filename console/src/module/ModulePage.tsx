@@ -22,6 +22,7 @@ const HELP: Record<Tab, string> = {
   information: 'cluster',
   timeline: 'states',
   health: 'healthcheck',
+  drill: 'drill',
   quarantine: 'replication#split-brain',
   whatif: 'failover-rules#simulating-a-failure',
 };
@@ -101,7 +102,7 @@ function TabLinks({ module, mode, node, current }: TabContext & { current: Tab }
   const { t } = useTranslation('module');
   const hasData = mode === 'mirror';
   const tabs = TABS.filter(
-    (tab) => hasData || tab === current || (tab !== 'replication' && tab !== 'quarantine'),
+    (tab) => hasData || tab === current || !['replication', 'drill', 'quarantine'].includes(tab),
   );
   return (
     <nav aria-label={t('tabs.label')} className="sk-module-tabs">

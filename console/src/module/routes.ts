@@ -32,6 +32,10 @@ export const moduleRoute: RouteObject = {
     },
     { path: 'health', lazy: { Component: async () => (await import('./HealthTab')).HealthTab } },
     {
+      path: 'drill',
+      lazy: { Component: async () => (await import('../drill/DrillTab')).DrillTab },
+    },
+    {
       path: 'quarantine',
       lazy: { Component: async () => (await import('./quarantine/QuarantineTab')).QuarantineTab },
     },

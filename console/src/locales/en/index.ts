@@ -6,6 +6,7 @@ import module from './module.json';
 import cluster from './cluster.json';
 import modules from './modules.json';
 import wizard from './wizard.json';
+import drill from './drill.json';
 import form from './form.json';
 import access from './access.json';
 import notifications from './notifications.json';
@@ -16,6 +17,7 @@ export default {
   monitoring,
   actions,
   module,
+  drill,
   cluster,
   modules,
   wizard,
