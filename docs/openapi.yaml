@@ -53,6 +53,50 @@ paths:
                 $ref: '#/components/schemas/SessionInfo'
         default:
           $ref: '#/components/responses/Problem'
+  /me/password:
+    put:
+      operationId: putMePassword
+      tags:
+      - web
+      summary: Change the caller's own password on all nodes
+      description: The user's sessions end. A wrong current password counts as a failed login.
+      x-role: Monitor
+      x-operation: web password
+      x-command: ''
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                current:
+                  type: string
+                  format: password
+                  description: The password that is being replaced
+                  examples:
+                  - correct horse battery
+                password:
+                  type: string
+                  format: password
+                  examples:
+                  - correct horse battery
+              required:
+              - current
+              - password
+              additionalProperties: false
+            example:
+              current: correct horse battery
+              password: correct horse battery
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Changed'
+        default:
+          $ref: '#/components/responses/Problem'
   /status:
     get:
       operationId: getStatus
@@ -1217,7 +1261,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Done'
+                $ref: '#/components/schemas/Changed'
         default:
           $ref: '#/components/responses/Problem'
   /notifications/webhook/{name}:
@@ -1316,7 +1360,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Done'
+                $ref: '#/components/schemas/Changed'
         default:
           $ref: '#/components/responses/Problem'
   /notifications/program/{name}:
@@ -1390,7 +1434,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Done'
+                $ref: '#/components/schemas/Changed'
         default:
           $ref: '#/components/responses/Problem'
   /notifications/targets/{name}:
@@ -1416,7 +1460,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Done'
+                $ref: '#/components/schemas/Changed'
         default:
           $ref: '#/components/responses/Problem'
   /notifications/test:
@@ -1493,7 +1537,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Done'
+                $ref: '#/components/schemas/Changed'
         default:
           $ref: '#/components/responses/Problem'
   /notifications/disable:
@@ -1512,7 +1556,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Done'
+                $ref: '#/components/schemas/Changed'
         default:
           $ref: '#/components/responses/Problem'
   /modules/{module}/snapshot:
@@ -4141,6 +4185,12 @@ paths:
                 peer:
                   type: string
                   description: The other node of a mirror, in a cluster of more than two nodes
+                strict:
+                  type: boolean
+                  description: Refuse a change that is likely to cause an outage; the default at a terminal
+                force:
+                  type: boolean
+                  description: Only warn of a change that is likely to cause an outage
                 expect:
                   type: string
                   description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
@@ -4206,6 +4256,12 @@ paths:
             schema:
               type: object
               properties:
+                strict:
+                  type: boolean
+                  description: Refuse a change that is likely to cause an outage; the default at a terminal
+                force:
+                  type: boolean
+                  description: Only warn of a change that is likely to cause an outage
                 nodes:
                   type: string
                   default: '*'
@@ -4588,6 +4644,144 @@ paths:
         description: A retry with this key returns the same job
         schema:
           type: string
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /fencing/agents:
+    get:
+      operationId: getFencingAgents
+      tags:
+      - modules
+      summary: List this node's fence agents
+      x-role: Admin
+      x-operation: fencing agents
+      x-command: safekit fencing agents
+      parameters:
+      - name: agent
+        in: query
+        description: List this agent's parameters
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/FenceAgents'
+        default:
+          $ref: '#/components/responses/Problem'
+  /fencing/secrets/{name}:
+    put:
+      operationId: putFencingSecretsByName
+      tags:
+      - modules
+      summary: Store a fence device's password on this node
+      x-role: Admin
+      x-operation: fencing secret
+      x-command: safekit fencing secret NAME -passwd PASSWORD
+      parameters:
+      - name: name
+        in: path
+        required: true
+        example: bmc-password
+        description: The file in /etc/fencing to create or replace
+        schema:
+          type: string
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                password:
+                  type: string
+                  format: password
+                  description: Prompted for by default
+                  examples:
+                  - correct horse battery
+              required:
+              - password
+              additionalProperties: false
+            example:
+              password: correct horse battery
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Done'
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/fencing/test:
+    post:
+      operationId: postModuleFencingTest
+      tags:
+      - modules
+      summary: Query the other node's fence device, without powering it off
+      x-role: Admin
+      x-operation: fencing test
+      x-command: safekit fencing test -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                content:
+                  type: string
+                  contentEncoding: base64
+                  description: The text to check instead of the edited file, at most 512 KiB
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              additionalProperties: false
+            example: {}
+          application/octet-stream: {}
+        description: If the body is the file itself, put the rest in the query.
       responses:
         '200':
           description: 'With wait: the job has ended'
@@ -5426,6 +5620,18 @@ paths:
                   type: string
                   contentEncoding: base64
                   description: The text to check instead of the edited file, at most 512 KiB
+                scripts:
+                  type: array
+                  items:
+                    type: string
+                  description: 'Unsaved files of bin to assume: NAME:BASE64, or NAME:- for a deleted one'
+                language:
+                  type: string
+                  enum:
+                  - en
+                  - fr
+                  default: en
+                  description: The language of the findings about checkers, services and addresses in use
               additionalProperties: false
             example: {}
           application/octet-stream: {}
@@ -5474,6 +5680,18 @@ paths:
                   - new
                   - none
                   description: Assume that module genkey (new) or module delkey (none) has run
+                scripts:
+                  type: array
+                  items:
+                    type: string
+                  description: 'Unsaved files of bin to assume: NAME:BASE64, or NAME:- for a deleted one'
+                language:
+                  type: string
+                  enum:
+                  - en
+                  - fr
+                  default: en
+                  description: The language of the findings about checkers, services and addresses in use
                 nodes:
                   type: string
                   default: '*'
@@ -6641,6 +6859,79 @@ paths:
                 $ref: '#/components/schemas/QuarantineContents'
         default:
           $ref: '#/components/responses/Problem'
+  /modules/{module}/quarantine/restore:
+    post:
+      operationId: postModuleQuarantineRestore
+      tags:
+      - replication
+      summary: Copy the files of a quarantine to an empty directory
+      description: The files get their original owners and permissions, so only root can choose the directory.
+      x-role: Admin
+      x-operation: quarantine restore
+      x-command: safekit quarantine restore -m AM id
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                id:
+                  type: string
+                  description: The quarantine, as quarantine list shows it
+                  examples:
+                  - 20261220T031000Z-5f1c8a60b2e94d77
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              required:
+              - id
+              additionalProperties: false
+            example:
+              id: 20261220T031000Z-5f1c8a60b2e94d77
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/RestoredFiles'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
   /modules/{module}/quarantine/acknowledge:
     post:
       operationId: postModuleQuarantineAcknowledge
@@ -7086,7 +7377,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Done'
+                $ref: '#/components/schemas/Changed'
         default:
           $ref: '#/components/responses/Problem'
     get:
@@ -7148,7 +7439,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Done'
+                $ref: '#/components/schemas/Changed'
         default:
           $ref: '#/components/responses/Problem'
   /users/{name}/role:
@@ -7196,7 +7487,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Done'
+                $ref: '#/components/schemas/Changed'
         default:
           $ref: '#/components/responses/Problem'
   /users/{name}:
@@ -7223,7 +7514,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Done'
+                $ref: '#/components/schemas/Changed'
         default:
           $ref: '#/components/responses/Problem'
   /users/logout:
@@ -7257,7 +7548,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Done'
+                $ref: '#/components/schemas/Changed'
         default:
           $ref: '#/components/responses/Problem'
   /apikey/{role}/{name}:
@@ -7339,7 +7630,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Done'
+                $ref: '#/components/schemas/Changed'
         default:
           $ref: '#/components/responses/Problem'
   /apikey:
@@ -7383,7 +7674,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Done'
+                $ref: '#/components/schemas/Changed'
         default:
           $ref: '#/components/responses/Problem'
   /kill:
@@ -7637,6 +7928,8 @@ components:
           type: string
         fromClusterCa:
           type: boolean
+        pem:
+          type: string
       required:
       - subject
       - signedBy
@@ -7645,6 +7938,15 @@ components:
       - names
       - fingerprint
       - fromClusterCa
+    Changed:
+      type: object
+      properties:
+        warnings:
+          type: array
+          items:
+            type: string
+      required:
+      - warnings
     ClusterCheck:
       type: object
       properties:
@@ -7982,6 +8284,11 @@ components:
           type: boolean
         silence:
           type: string
+        silenceCode:
+          type: string
+          enum:
+          - NO_HEARTBEAT
+          - OTHER_CLUSTER
       required:
       - node
       - heard
@@ -8099,6 +8406,12 @@ components:
           type: string
         correction:
           type: string
+        code:
+          type: string
+        subject:
+          type: string
+        risk:
+          type: boolean
       required:
       - severity
       - line
@@ -8456,6 +8769,36 @@ components:
       - bitmap
       - owners
       - percent
+    FenceAgents:
+      type: object
+      properties:
+        agents:
+          type: array
+          items:
+            type: string
+        parameters:
+          type: array
+          items:
+            $ref: '#/components/schemas/FenceMetadataSetting'
+      required:
+      - agents
+      - parameters
+    FenceMetadataSetting:
+      type: object
+      properties:
+        name:
+          type: string
+        description:
+          type: string
+        required:
+          type: boolean
+        secret:
+          type: boolean
+      required:
+      - name
+      - description
+      - required
+      - secret
     FileContent:
       type: object
       properties:
@@ -8671,6 +9014,8 @@ components:
           type: boolean
         text:
           type: string
+        state:
+          type: string
       required:
       - time
       - warning
@@ -8791,6 +9136,10 @@ components:
             $ref: '#/components/schemas/LayoutFarmGroup'
         witness:
           type: boolean
+        arbiter:
+          type: string
+        fencing:
+          type: boolean
       required:
       - module
       - mode
@@ -8903,6 +9252,8 @@ components:
           type: integer
           format: int64
         text:
+          type: string
+        script:
           type: string
       required:
       - id
@@ -9033,6 +9384,25 @@ components:
       required:
       - validation
       - nodes
+    ModuleImpactChange:
+      type: object
+      properties:
+        path:
+          type: string
+        before:
+          type: string
+        after:
+          type: string
+        live:
+          type: boolean
+        text:
+          type: string
+      required:
+      - path
+      - before
+      - after
+      - live
+      - text
     ModuleImpactNode:
       type: object
       properties:
@@ -9069,6 +9439,10 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/ConfigFinding'
+        changes:
+          type: array
+          items:
+            $ref: '#/components/schemas/ModuleImpactChange'
       required:
       - node
       - reachable
@@ -9141,11 +9515,16 @@ components:
           type: array
           items:
             type: string
+        warnings:
+          type: array
+          items:
+            type: string
       required:
       - name
       - role
       - token
       - modules
+      - warnings
     NodeAddresses:
       type: object
       properties:
@@ -9663,6 +10042,17 @@ components:
       - module
       - resource
       - value
+    RestoredFiles:
+      type: object
+      properties:
+        directory:
+          type: string
+        files:
+          type: integer
+          format: int32
+      required:
+      - directory
+      - files
     ResyncEstimate:
       type: object
       properties:
@@ -9751,6 +10141,8 @@ components:
         token:
           type: string
         extendable:
+          type: boolean
+        passwordChangeable:
           type: boolean
       required:
       - user
@@ -10082,6 +10474,8 @@ components:
         cause:
           type: integer
           format: int64
+        lostBy:
+          type: string
       required:
       - time
       - node

@@ -5,7 +5,9 @@ import { useTranslation } from 'react-i18next';
 import { layoutQuery } from '../api/queries';
 import { FindingList } from '../editor/FindingList';
 import type { Finding } from '../editor/findingText';
-import { elsewhere, place } from './findings';
+import { ProtectionPanel } from '../protection/ProtectionPanel';
+import { protectionFindings } from '../protection/text';
+import { elsewhere, gather, place } from './findings';
 import './form.css';
 import { FormPanel } from './FormPanel';
 import { freeLan, readModule } from './module';
@@ -21,7 +23,7 @@ interface Props {
 /** A view of userconfig.xml as a form. Each control changes only its own place in the text. */
 export function ModuleForm({ text, onChange, findings: reported }: Props) {
   const { t } = useTranslation('form');
-  const findings = usePlaced(text, reported);
+  const placed = usePlaced(text, reported);
   const lans = useLans();
   const module = readModule(text);
   if ('problem' in module) {
@@ -33,7 +35,9 @@ export function ModuleForm({ text, onChange, findings: reported }: Props) {
     );
   }
   const panels = panelsOf(module.mode, freeLan(module, lans ?? []));
-  const others = elsewhere(findings, module, panels);
+  const findings = gather(placed, module, panels);
+  const ofProtection = protectionFindings(text, findings);
+  const others = elsewhere(findings, module, panels).filter((each) => !ofProtection.includes(each));
   const isRefused = others.some(({ severity }) => severity === 'ERROR');
   return (
     <Form className="sk-form" onSubmit={(event) => event.preventDefault()}>
@@ -52,6 +56,7 @@ export function ModuleForm({ text, onChange, findings: reported }: Props) {
       {panels.map((panel) => (
         <FormPanel key={panel.key} panel={panel} editing={{ module, onChange, findings, lans }} />
       ))}
+      <ProtectionPanel text={text} onChange={onChange} findings={ofProtection} />
     </Form>
   );
 }

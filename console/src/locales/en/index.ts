@@ -8,6 +8,7 @@ import modules from './modules.json';
 import wizard from './wizard.json';
 import drill from './drill.json';
 import form from './form.json';
+import protection from './protection.json';
 import access from './access.json';
 import notifications from './notifications.json';
 
@@ -22,6 +23,7 @@ export default {
   modules,
   wizard,
   form,
+  protection,
   access,
   notifications,
 };

@@ -42,12 +42,12 @@ import safekit.node.address.Addresses;
 import safekit.node.address.Lease;
 import safekit.node.heartbeat.Heartbeats;
 import safekit.node.heartbeat.StoredRivalKey;
-import safekit.node.module.check.Witnesses;
 import safekit.node.module.replication.Replication;
 import safekit.node.module.report.CopyResources;
 import safekit.node.module.report.FailoverFigures;
 import safekit.node.module.report.RefusedTraffic;
 import safekit.node.module.report.StreamFigures;
+import safekit.node.probe.Witnesses;
 import safekit.node.setup.ModuleSetup;
 import safekit.node.store.TupleFile;
 
@@ -321,6 +321,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
             loop.raise(time -> new Event.SyncDue(time, true));
         }
         copy.show(System.nanoTime());
+        means.addresses().report((name, value) -> parts.board().set(name, value, "vipplug"));
         peer.tell(parts.board().snapshot(), System.nanoTime());
         hardware.tell(System.nanoTime());
         disk.turned(state);

@@ -1,0 +1,68 @@
+package safekit.node.probe;
+
+import static safekit.core.problem.Text.phrase;
+
+import java.io.IOException;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.util.Objects;
+import safekit.core.config.module.checker.Checker;
+import safekit.core.problem.Text;
+
+/**
+ * Tests one thing outside of the module for a checker, such as a port, a host or an interface. A
+ * test may block its thread until its time limit.
+ */
+public interface Probe {
+    Answer DOWN = Answer.down(Text.empty());
+
+    Answer UP = new Answer(true, "", Text.empty());
+
+    /**
+     * The answer to a probe.
+     *
+     * @param epoch the start that another module told; empty for all other probes
+     * @param reason why it failed, in a few words; may be empty
+     */
+    record Answer(boolean good, String epoch, Text reason) {
+        public static Answer down(Text reason) {
+            return new Answer(false, "", reason);
+        }
+
+        public String why() {
+            return reason.english();
+        }
+    }
+
+    /** Runs the test once. An exception counts as a failure, and its message is the reason. */
+    Answer ask() throws IOException;
+
+    /** Like {@link #ask}, but returns an exception as a failure. */
+    default Answer result() {
+        try {
+            return ask();
+        } catch (UnknownHostException unnamed) {
+            return Answer.down(phrase("probe.name", String.valueOf(unnamed.getMessage())));
+        } catch (IOException failed) {
+            return Answer.down(Text.of(Objects.requireNonNullElse(failed.getMessage(), "")));
+        }
+    }
+
+    /**
+     * The probe of a built-in checker.
+     *
+     * @param authorities the CA certificates for HTTPS
+     */
+    static Probe of(Checker checker, Path authorities) {
+        return switch (checker) {
+            case Checker.Tcp tcp -> new TcpProbe(tcp.to());
+            case Checker.Ping ping -> new PingProbe(ping.to());
+            case Checker.Intf intf -> InterfaceProbes.link(new Host(intf.localAddress()));
+            case Checker.Ip ip -> InterfaceProbes.address(new Host(ip.address()));
+            case Checker.Module module -> new ModuleProbe(module, new Authorities(authorities));
+            case Checker.Splitbrain witness -> new Witnesses(witness.witnesses());
+            case Checker.Custom _ ->
+                    throw new IllegalArgumentException("a custom checker has no probe");
+        };
+    }
+}
