@@ -198,7 +198,7 @@ paths:
                   type: string
                   description: The code that safekit status shows, such as HEARTBEAT_DOWN
                   examples:
-                  - K7QF-2M4T-9XWA-B3CD
+                  - HEARTBEAT_DOWN
                 module:
                   type: string
                   description: The module
@@ -216,7 +216,7 @@ paths:
               - reason
               additionalProperties: false
             example:
-              code: K7QF-2M4T-9XWA-B3CD
+              code: HEARTBEAT_DOWN
               reason: example
       responses:
         '200':
@@ -274,7 +274,7 @@ paths:
                   type: string
                   description: The code that safekit status shows, such as HEARTBEAT_DOWN
                   examples:
-                  - K7QF-2M4T-9XWA-B3CD
+                  - HEARTBEAT_DOWN
                 module:
                   type: string
                   description: The module
@@ -282,7 +282,7 @@ paths:
               - code
               additionalProperties: false
             example:
-              code: K7QF-2M4T-9XWA-B3CD
+              code: HEARTBEAT_DOWN
       responses:
         '200':
           description: 'With wait: the job has ended'
@@ -9629,10 +9629,13 @@ components:
           type: string
         configurationChanged:
           type: boolean
+        failedSince:
+          type: boolean
       required:
       - module
       - time
       - configurationChanged
+      - failedSince
     Ports:
       type: object
       properties:

@@ -73,7 +73,7 @@ function LastPass() {
   if (!pass) return null;
   return (
     <Alert
-      variant={pass.configurationChanged ? 'warning' : 'info'}
+      variant={pass.configurationChanged || pass.failedSince ? 'warning' : 'info'}
       isInline
       isPlain
       component="p"
@@ -83,7 +83,7 @@ function LastPass() {
         </>
       }
     >
-      {pass.configurationChanged && t('changed')}
+      {pass.failedSince ? t('failedSince') : pass.configurationChanged && t('changed')}
     </Alert>
   );
 }

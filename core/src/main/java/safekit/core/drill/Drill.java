@@ -82,6 +82,11 @@ public record Drill(
         return !steps.isEmpty() && steps.getLast().step() == step;
     }
 
+    /** A probe that fails before the first outage says nothing about the failover. */
+    public boolean foundFault() {
+        return outcome == Outcome.FAILED && !hasReached(DrillStep.HEALTH);
+    }
+
     public Drill begin(DrillStep step) {
         var all = new ArrayList<>(steps);
         all.add(new Entry(step, null));

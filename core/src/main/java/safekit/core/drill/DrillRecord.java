@@ -35,8 +35,11 @@ public record DrillRecord(
         CLOSED
     }
 
-    /** A drill that has passed, and the configuration that it has tested. */
-    public record Pass(long id, String signature) {}
+    /**
+     * A drill that has passed, the configuration that it has tested, and whether a later one has
+     * failed.
+     */
+    public record Pass(long id, String signature, boolean failedSince) {}
 
     public static DrillRecord begun(Drill drill, String signature, @Nullable DrillRecord earlier) {
         return new DrillRecord(
@@ -58,7 +61,13 @@ public record DrillRecord(
     }
 
     private DrillRecord with(Drill next, @Nullable Long orphaned) {
-        Pass pass = next.outcome() == Drill.Outcome.PASSED ? new Pass(id(), signature) : lastPass;
+        Pass pass =
+                next.outcome() == Drill.Outcome.PASSED
+                        ? new Pass(id(), signature, false)
+                        : lastPass;
+        if (pass != null && next.foundFault()) {
+            pass = new Pass(pass.id(), pass.signature(), true);
+        }
         return new DrillRecord(next, phase, signature, overruledBy, orphaned, pass);
     }
 

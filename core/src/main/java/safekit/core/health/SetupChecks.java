@@ -8,7 +8,6 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.Errd;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.module.service.Mode;
-import safekit.core.drill.Drill;
 import safekit.core.drill.DrillRecord;
 import safekit.core.problem.Fix;
 import safekit.core.problem.Problem;
@@ -39,10 +38,12 @@ public final class SetupChecks {
         if (config.mode() != Mode.MIRROR) {
             return List.of();
         }
-        if (stored != null && stored.drill().outcome() == Drill.Outcome.FAILED) {
+        DrillRecord.Pass pass = stored == null ? null : stored.lastPass();
+        if ((stored != null && stored.drill().foundFault())
+                || (pass != null && pass.failedSince())) {
             return risk(ProblemCode.DRILL_FAILED, "safekit drill report -m " + module);
         }
-        DrillRecord.Pass pass = stored == null ? null : stored.lastPass();
+
         if (pass != null && pass.signature().equals(signature)) {
             return List.of();
         }

@@ -96,7 +96,7 @@ class DrillDecisionsTest {
     @Test
     void a_node_that_missed_the_end_learns_it_from_the_coordinator() {
         assertThat(OPEN.orphaned(0).mergedWith("a", OPEN.reported(RUNNING.passed())).lastPass())
-                .isEqualTo(new DrillRecord.Pass(7, "old"));
+                .isEqualTo(new DrillRecord.Pass(7, "old", false));
     }
 
     @Test
@@ -106,11 +106,8 @@ class DrillDecisionsTest {
         assertThat(risks(null, "old")).containsExactly(ProblemCode.DRILL_MISSING);
         assertThat(risks(passed, "new")).containsExactly(ProblemCode.DRILL_OUTDATED);
         assertThat(risks(next.orphaned(0), "old")).isEmpty();
-        assertThat(
-                        risks(
-                                next.reported(
-                                        RUNNING.endedBy(ProblemCode.DRILL_START_FAILED.on("b"))),
-                                "old"))
+        DrillRecord failed = next.reported(RUNNING.endedBy(ProblemCode.DRILL_START_FAILED.on("b")));
+        assertThat(risks(DrillRecord.begun(RUNNING, "old", failed).orphaned(0), "old"))
                 .containsExactly(ProblemCode.DRILL_FAILED);
     }
 

@@ -3,10 +3,12 @@ package safekit.lab.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import safekit.lab.host.Await;
+import safekit.lab.product.Node;
 import safekit.lab.product.NotesModule;
 import safekit.lab.product.Pair;
 
@@ -27,6 +29,27 @@ class DrillVariantsTest {
             pair.node2()
                     .order(DRILL)
                     .logged("The arbiter has granted the lock: continuing without node1");
+            Drills.leavesNothing(pair.node1(), pair.node2());
+        }
+    }
+
+    @Test
+    void the_main_process_of_a_monitored_service_is_killed() {
+        try (Pair pair = Pair.open(NotesModule.quick())) {
+            for (Node node : pair.nodes()) {
+                Services.install(node, pair.virtualAddress(), List.of(NotesModule.PORT), List.of());
+                node.sh(
+                                "sed -i '/ActiveState=active/i runs && echo MainPID=$(cat $state)' commands/systemctl")
+                        .orThrow();
+                node.script("start_prim", "#!/bin/sh\nsystemctl start service1\n");
+                node.script("stop_prim", "#!/bin/sh\nsystemctl stop service1\n");
+                Drills.reconfigure(
+                        node,
+                        "s|</service>|<errd polltimer='1s'><services names='service1' class='prim' action='stopstart'/></errd>&|");
+            }
+            pair.paired();
+            Drills.awaitReadiness(pair.node1());
+            pair.node1().order(DRILL).logged("Service service1 not running");
             Drills.leavesNothing(pair.node1(), pair.node2());
         }
     }

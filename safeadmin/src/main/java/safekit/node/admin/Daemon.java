@@ -1,6 +1,5 @@
 package safekit.node.admin;
 
-import safekit.node.admin.drill.DrillHandlers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +27,7 @@ import safekit.core.mirror.Command;
 import safekit.core.mirror.Order;
 import safekit.node.admin.arbiter.LockStore;
 import safekit.node.admin.configure.Services;
+import safekit.node.admin.drill.DrillHandlers;
 import safekit.node.admin.handler.JobHandlers;
 import safekit.node.admin.handler.monitoring.ProblemHistory;
 import safekit.node.admin.health.ModuleProbe;
@@ -117,7 +117,8 @@ final class Daemon implements AutoCloseable {
     private final BootMark bootMark;
     private final BootStarts bootStarts;
     private final VolumeWatch volumes;
-    private final Watchdogs watchdogs; private final DrillHandlers drills;
+    private final Watchdogs watchdogs;
+    private final DrillHandlers drills;
     private final ScheduledExecutorService later =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("boot").daemon().factory());
@@ -224,11 +225,24 @@ final class Daemon implements AutoCloseable {
         this.snmp = new SnmpExport(home, events.bus(), supervisor.settings().sight(), dispatcher);
         this.notifications = new Notifications(home, cluster, web.entries());
         this.watchdogs = new Watchdogs(home, modules, supervisor::wanted, problems);
-        this.drills = drills(parts.records()); this.shared = register(services, parts.records());
+        this.drills = drills(parts.records());
+        this.shared = register(services, parts.records());
     }
 
-private DrillHandlers drills(Records records) { var query = new NodeQuery(home, cluster, here);
-return new DrillHandlers(new DrillHandlers.Parts(home, modules, cluster, supervisor, bootStarts, records, query, handlers, problems)); }
+    private DrillHandlers drills(Records records) {
+        var query = new NodeQuery(home, cluster, here);
+        return new DrillHandlers(
+                new DrillHandlers.Parts(
+                        home,
+                        modules,
+                        cluster,
+                        supervisor,
+                        bootStarts,
+                        records,
+                        query,
+                        handlers,
+                        problems));
+    }
 
     private HandlerParts register(Services services, Records records) {
         var query = new NodeQuery(home, cluster, here);
@@ -267,7 +281,8 @@ return new DrillHandlers(new DrillHandlers.Parts(home, modules, cluster, supervi
     public LocalServer open() throws IOException {
         Files.createDirectories(home.cluster());
         FileModes.restrict(home, modules);
-        configParts.recover(); drills.load();
+        configParts.recover();
+        drills.load();
         boolean _ = maintenance.reconcile();
         loadCluster(true);
         boolean boot = bootMark.isNewBoot();
@@ -284,7 +299,8 @@ return new DrillHandlers(new DrillHandlers.Parts(home, modules, cluster, supervi
         problems.addSource(
                 "the host names", () -> ClusterChecks.unresolvedNames(cluster.current()));
         topology.recover();
-        health.start(problems); drills.start();
+        health.start(problems);
+        drills.start();
         snmp.start(shared::lastKnownStatus);
         web.start(problems);
         notifications.start(problems);

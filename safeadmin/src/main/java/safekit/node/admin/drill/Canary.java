@@ -1,90 +1,118 @@
 package safekit.node.admin.drill;
 
-import java.util.Arrays;
-import safekit.linux.regex.BadExpression;
-import safekit.core.drill.Drill;
-import safekit.core.drill.DrillStep;
-import safekit.node.disk.DurableFile;
-import safekit.node.disk.FileTree;
-import java.nio.file.Files;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
 import java.io.IOException;
 import java.io.InputStream;
-import safekit.core.config.module.ModuleConfig;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
-import safekit.linux.regex.PosixExpression;
-import java.nio.file.attribute.PosixFilePermissions;
-import safekit.core.config.module.replication.ReplicatedDirectory;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.replication.ReplicatedDirectory;
+import safekit.core.drill.Drill;
+import safekit.core.drill.DrillStep;
+import safekit.linux.regex.BadExpression;
+import safekit.linux.regex.PosixExpression;
+import safekit.node.disk.DurableFile;
+import safekit.node.disk.FileTree;
+
 /**
- * The file that a drill syncs just before each outage, and expects afterwards. The application's user
- * controls its directory, so links are never followed.
+ * The file that a drill syncs just before each outage, and expects afterwards. The application's
+ * user controls its directory, so links are never followed.
  */
 final class Canary {
-private static final String NAME = ".safekit-drill";
+    private static final String NAME = ".safekit-drill";
 
-private Canary() {}
+    private Canary() {}
 
-/** Its path in the first directory that would replicate it; null if there is none. */
-static @Nullable String place(ModuleConfig config) throws IOException {
-for (ReplicatedDirectory directory : config.directories()) {
-boolean excluded = false;
-for (ReplicatedDirectory.Exclusion each : directory.exclusions()) { excluded |= mayExclude(each); }
-if (!excluded) { return directory.directory() + "/" + NAME; }
-}
-return null;
-}
+    /** Its path in the first directory that would replicate it; null if there is none. */
+    static @Nullable String place(ModuleConfig config) throws IOException {
+        for (ReplicatedDirectory directory : config.directories()) {
+            boolean excluded = false;
+            for (ReplicatedDirectory.Exclusion each : directory.exclusions()) {
+                excluded |= mayExclude(each);
+            }
+            if (!excluded) {
+                return directory.directory() + "/" + NAME;
+            }
+        }
+        return null;
+    }
 
-private static boolean mayExclude(ReplicatedDirectory.Exclusion exclusion) throws IOException {
-return switch (exclusion) {
-case ReplicatedDirectory.ExcludedPath excluded -> excluded.path().equals(NAME);
-case ReplicatedDirectory.ExcludedPattern pattern -> {
-try (PosixExpression expression = PosixExpression.compile(pattern.expression())) {
-yield expression.isFoundIn(NAME.getBytes(StandardCharsets.UTF_8)) != pattern.inverted();
-} catch (BadExpression bad) { throw new IOException(pattern.expression() + ": " + bad.text(), bad); }
-}
-};
-}
+    private static boolean mayExclude(ReplicatedDirectory.Exclusion exclusion) throws IOException {
+        return switch (exclusion) {
+            case ReplicatedDirectory.ExcludedPath excluded -> excluded.path().equals(NAME);
+            case ReplicatedDirectory.ExcludedPattern pattern -> {
+                try (PosixExpression expression = PosixExpression.compile(pattern.expression())) {
+                    yield expression.isFoundIn(NAME.getBytes(StandardCharsets.UTF_8))
+                            != pattern.inverted();
+                } catch (BadExpression bad) {
+                    throw new IOException(pattern.expression() + ": " + bad.text(), bad);
+                }
+            }
+        };
+    }
 
-static void write(Drill drill) throws IOException {
-Path file = file(drill);
-if (file == null) { return; }
-Files.deleteIfExists(file);
-Files.write(file, content(drill), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-// A backup that runs as the application's user must be able to read it.
-Files.getFileAttributeView(file, PosixFileAttributeView.class, NOFOLLOW_LINKS).setPermissions(PosixFilePermissions.fromString("rw-r--r--"));
-DurableFile.syncDirectory(FileTree.parent(file));
-}
+    static void write(Drill drill) throws IOException {
+        Path file = file(drill);
+        if (file == null) {
+            return;
+        }
+        Files.deleteIfExists(file);
+        Files.write(
+                file,
+                content(drill),
+                StandardOpenOption.CREATE_NEW,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.SYNC);
+        // A backup that runs as the application's user must be able to read it.
+        Files.getFileAttributeView(file, PosixFileAttributeView.class, NOFOLLOW_LINKS)
+                .setPermissions(PosixFilePermissions.fromString("rw-r--r--"));
+        DurableFile.syncDirectory(FileTree.parent(file));
+    }
 
-static boolean isIntact(Drill drill) throws IOException {
-Path file = file(drill);
-if (file == null) { return true; }
-if (!Files.isRegularFile(file, NOFOLLOW_LINKS)) { return false; }
-byte[] expected = content(drill);
-try (InputStream in = Files.newInputStream(file, NOFOLLOW_LINKS)) { return Arrays.equals(in.readNBytes(expected.length + 1), expected); }
-}
+    static boolean isIntact(Drill drill) throws IOException {
+        Path file = file(drill);
+        if (file == null) {
+            return true;
+        }
+        if (!Files.isRegularFile(file, NOFOLLOW_LINKS)) {
+            return false;
+        }
+        byte[] expected = content(drill);
+        try (InputStream in = Files.newInputStream(file, NOFOLLOW_LINKS)) {
+            return Arrays.equals(in.readNBytes(expected.length + 1), expected);
+        }
+    }
 
-static boolean exists(Drill drill) {
-Path file = file(drill);
-return file != null && !Files.notExists(file, NOFOLLOW_LINKS);
-}
+    static boolean exists(Drill drill) {
+        Path file = file(drill);
+        return file != null && !Files.notExists(file, NOFOLLOW_LINKS);
+    }
 
-static void remove(Drill drill) throws IOException {
-Path file = file(drill);
-if (file != null && Files.deleteIfExists(file)) { DurableFile.syncDirectory(FileTree.parent(file)); }
-}
+    static void remove(Drill drill) throws IOException {
+        Path file = file(drill);
+        if (file != null && Files.deleteIfExists(file)) {
+            DurableFile.syncDirectory(FileTree.parent(file));
+        }
+    }
 
-private static @Nullable Path file(Drill drill) {
-String path = drill.setup().canary();
-return path == null ? null : Path.of(path);
-}
+    private static @Nullable Path file(Drill drill) {
+        String path = drill.setup().canary();
+        return path == null ? null : Path.of(path);
+    }
 
-/** A failback writes nothing, because the module may begin it by itself (defaultprim). */
-private static byte[] content(Drill drill) {
-long step = drill.steps().stream().filter(each -> each.step() != DrillStep.FAILBACK).count();
-return "safekit drill %d, step %d\n".formatted(drill.setup().id(), step).getBytes(StandardCharsets.UTF_8);
-}
+    /** A failback writes nothing, because the module may begin it by itself (defaultprim). */
+    private static byte[] content(Drill drill) {
+        long step =
+                drill.steps().stream().filter(each -> each.step() != DrillStep.FAILBACK).count();
+        return "safekit drill %d, step %d\n"
+                .formatted(drill.setup().id(), step)
+                .getBytes(StandardCharsets.UTF_8);
+    }
 }

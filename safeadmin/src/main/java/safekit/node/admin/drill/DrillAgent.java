@@ -1,156 +1,259 @@
 package safekit.node.admin.drill;
 
-import safekit.node.admin.operation.Call;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
-import java.util.concurrent.ConcurrentHashMap;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.ControlOperations;
-import safekit.node.store.Dates;
-import safekit.core.base.DisplayState;
-import safekit.core.drill.Drill;
 import safekit.api.catalog.DrillOperations;
-import safekit.core.drill.DrillRecord;
-import safekit.core.drill.DrillRefusals;
+import safekit.api.catalog.ReplicationOperations;
 import safekit.api.drill.DrillReply;
+import safekit.api.replication.VerificationReport;
+import safekit.core.base.DisplayState;
+import safekit.core.base.ModuleState;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.drill.Drill;
+import safekit.core.drill.DrillRecord;
+import safekit.core.drill.DrillRecord.Phase;
+import safekit.core.drill.DrillRefusals;
 import safekit.core.drill.DrillStep;
 import safekit.core.drill.DrillView;
-import java.time.Duration;
-import java.io.IOException;
-import safekit.node.admin.operation.Json;
 import safekit.core.problem.Language;
-import java.util.List;
-import safekit.node.store.LogEntry;
-import safekit.core.config.module.ModuleConfig;
-import safekit.core.base.ModuleState;
-import safekit.node.admin.supervision.ModuleStates;
 import safekit.node.admin.install.Modules;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import safekit.api.catalog.ReplicationOperations;
-import java.util.Set;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Json;
+import safekit.node.admin.supervision.ModuleStates;
 import safekit.node.admin.supervision.SupervisedProcess;
 import safekit.node.admin.supervision.Supervisor;
-import safekit.api.replication.VerificationReport;
-import safekit.api.Problem.Code;
-import safekit.core.drill.DrillRecord.Phase;
+import safekit.node.store.Dates;
+import safekit.node.store.LogEntry;
+
 /** Does on this node what a drill asks for, whichever node runs its job. Thread-safe. */
 final class DrillAgent {
-/** The names are a part of the protocol between nodes (docs/protocol/orders.md). */
-enum Task { VIEW, VICTIM, SAVE, WRITE_CANARY, CHECK_CANARY, PROBE, KILL, FALL_SILENT, END_SILENCE, VERIFY, CLOSE }
+    /** The names are a part of the protocol between nodes (docs/protocol/orders.md). */
+    enum Task {
+        VIEW,
+        VICTIM,
+        SAVE,
+        WRITE_CANARY,
+        CHECK_CANARY,
+        PROBE,
+        KILL,
+        FALL_SILENT,
+        END_SILENCE,
+        VERIFY,
+        CLOSE
+    }
 
-private static final int MAX_QUOTED_DIFFERENCES = 3;
+    private static final int MAX_QUOTED_DIFFERENCES = 3;
 
-private final DrillHandlers.Parts parts;
-private final DrillStore store;
-private final Set<String> coordinated = ConcurrentHashMap.newKeySet();
+    private final DrillHandlers.Parts parts;
+    private final DrillStore store;
+    private final Set<String> coordinated = ConcurrentHashMap.newKeySet();
 
-DrillAgent(DrillHandlers.Parts parts, DrillStore store) { this.parts = parts; this.store = store; }
+    DrillAgent(DrillHandlers.Parts parts, DrillStore store) {
+        this.parts = parts;
+        this.store = store;
+    }
 
-/** The modules whose drill has its job on this node. */
-Set<String> coordinated() { return coordinated; }
+    /** The modules whose drill has its job on this node. */
+    Set<String> coordinated() {
+        return coordinated;
+    }
 
-DrillReply answer(Call call) throws IOException, CommandFailed {
-String module = Modules.valid(call.module());
-String value = call.text(DrillOperations.VALUE);
-String finding = null;
-switch (Task.valueOf(call.get(DrillOperations.TASK))) {
-case VIEW -> { return new DrillReply(view(module, value), null); }
-case VICTIM -> finding = victim(module).filter(Victim::isUnambiguous).map(each -> each.monitored().name()).orElse(null);
-case SAVE -> {
-if (!store.save(Json.read(Drill.class, value))) { throw DrillPlanner.refusal(DrillRefusals.busy(module), Language.ENGLISH); }
-}
-case WRITE_CANARY -> Canary.write(asPrimary(call));
-case CHECK_CANARY -> finding = Canary.isIntact(open(call)) ? null : open(call).setup().canary();
-case PROBE -> finding = DrillProbe.failure(parts.home(), open(call), value);
-case KILL -> {
-Canary.write(asPrimary(call));
-victim(module).filter(Victim::isUnambiguous).orElseThrow(() -> new CommandFailed(Code.CONFLICT, "the application's process can no longer be identified")).kill();
-}
-case FALL_SILENT -> {
-Canary.write(asPrimary(call));
-parts.supervisor().killSilently(module, Duration.ofSeconds(Long.parseLong(value)));
-}
-case END_SILENCE -> endSilence(module);
-case VERIFY -> finding = differences(call);
-case CLOSE -> close(call);
-}
-return new DrillReply(null, finding);
-}
+    DrillReply answer(Call call) throws IOException, CommandFailed {
+        String module = Modules.valid(call.module());
+        String value = call.text(DrillOperations.VALUE);
+        String finding = null;
+        switch (Task.valueOf(call.get(DrillOperations.TASK))) {
+            case VIEW -> {
+                return new DrillReply(view(module, value), null);
+            }
+            case VICTIM ->
+                    finding =
+                            victim(module)
+                                    .filter(Victim::isUnambiguous)
+                                    .map(each -> each.monitored().name())
+                                    .orElse(null);
+            case SAVE -> {
+                if (!store.save(Json.read(Drill.class, value))) {
+                    throw DrillPlanner.refusal(DrillRefusals.busy(module), Language.ENGLISH);
+                }
+            }
+            case WRITE_CANARY -> Canary.write(asPrimary(call));
+            case CHECK_CANARY ->
+                    finding = Canary.isIntact(open(call)) ? null : open(call).setup().canary();
+            case PROBE -> finding = DrillProbe.failure(parts.home(), open(call), value);
+            case KILL -> {
+                Canary.write(asPrimary(call));
+                victim(module)
+                        .filter(Victim::isUnambiguous)
+                        .orElseThrow(
+                                () ->
+                                        new CommandFailed(
+                                                Code.CONFLICT,
+                                                "the application's process can no longer be identified"))
+                        .kill();
+            }
+            case FALL_SILENT -> {
+                Canary.write(asPrimary(call));
+                parts.supervisor().killSilently(module, Duration.ofSeconds(Long.parseLong(value)));
+            }
+            case END_SILENCE -> endSilence(module);
+            case VERIFY -> finding = differences(call);
+            case CLOSE -> close(call);
+        }
+        return new DrillReply(null, finding);
+    }
 
-/** A request that arrives late, or after an administrator has taken over, must do nothing. */
-private Drill open(Call call) throws CommandFailed {
-DrillRecord stored = store.find(call.module());
-if (stored == null || stored.id() != call.get(DrillOperations.ID) || stored.phase() != Phase.OPEN) { throw ended(call.module()); }
-return stored.drill();
-}
+    /** A request that arrives late, or after an administrator has taken over, must do nothing. */
+    private Drill open(Call call) throws CommandFailed {
+        DrillRecord stored = store.find(call.module());
+        if (stored == null
+                || stored.id() != call.get(DrillOperations.ID)
+                || stored.phase() != Phase.OPEN) {
+            throw ended(call.module());
+        }
+        return stored.drill();
+    }
 
-static CommandFailed ended(String module) { return new CommandFailed(Code.CANCELLED, "the drill no longer controls the module " + module); }
+    static CommandFailed ended(String module) {
+        return new CommandFailed(
+                Code.CANCELLED, "the drill no longer controls the module " + module);
+    }
 
-/** No fault is injected unless a secondary can take over. */
-private Drill asPrimary(Call call) throws IOException, CommandFailed {
-DisplayState state = state(call.module());
-if (!state.isReady() || state.state() != ModuleState.PRIM) { throw new CommandFailed(Code.CONFLICT, "the module is %s instead of PRIM Ready".formatted(state)); }
-return open(call);
-}
+    /** No fault is injected unless a secondary can take over. */
+    private Drill asPrimary(Call call) throws IOException, CommandFailed {
+        DisplayState state = state(call.module());
+        if (!state.isReady() || state.state() != ModuleState.PRIM) {
+            throw new CommandFailed(
+                    Code.CONFLICT, "the module is %s instead of PRIM Ready".formatted(state));
+        }
+        return open(call);
+    }
 
-private DisplayState state(String module) throws IOException { return new ModuleStates(parts.supervisor()).of(module); }
+    private DisplayState state(String module) throws IOException {
+        return new ModuleStates(parts.supervisor()).of(module);
+    }
 
-private Optional<Victim> victim(String module) throws IOException {
-ModuleConfig config = parts.modules().active(module);
-return config == null ? Optional.empty() : Victim.of(config);
-}
+    private Optional<Victim> victim(String module) throws IOException {
+        ModuleConfig config = parts.modules().active(module);
+        return config == null ? Optional.empty() : Victim.of(config);
+    }
 
-private DrillView view(String module, String afterLine) throws IOException, CommandFailed {
-// Read first: a job stores its outcome before it ends.
-boolean coordinating = coordinated.contains(module);
-DrillRecord stored = store.find(module);
-DrillView.Status status = status(module, stored);
-String node = parts.cluster().required().ownNode();
-long lastLine = parts.records().lastLine(module);
-List<LogEntry> entries = afterLine.isEmpty() ? List.of() : parts.records().logAfter(module, Long.parseLong(afterLine), false);
-long now = Dates.nowMicros();
-return new DrillView(status, coordinating, stored, lastLine, entries.stream().map(each -> new DrillView.Line(node, (each.dateMicros() - now) / 1000, each.line())).toList());
-}
+    private DrillView view(String module, String afterLine) throws IOException, CommandFailed {
+        // Read first: a job stores its outcome before it ends.
+        boolean coordinating = coordinated.contains(module);
+        DrillRecord stored = store.find(module);
+        DrillView.Status status = status(module, stored);
+        String node = parts.cluster().required().ownNode();
+        long lastLine = parts.records().lastLine(module);
+        List<LogEntry> entries =
+                afterLine.isEmpty()
+                        ? List.of()
+                        : parts.records().logAfter(module, Long.parseLong(afterLine), false);
+        long now = Dates.nowMicros();
+        return new DrillView(
+                status,
+                coordinating,
+                stored,
+                lastLine,
+                entries.stream()
+                        .map(
+                                each ->
+                                        new DrillView.Line(
+                                                node,
+                                                (each.dateMicros() - now) / 1000,
+                                                each.line()))
+                        .toList());
+    }
 
-private DrillView.Status status(String module, @Nullable DrillRecord stored) throws IOException {
-Supervisor supervisor = parts.supervisor();
-boolean killed = stored != null && stored.phase() == Phase.OPEN && stored.drill().hasReached(DrillStep.KILL) && victim(module).filter(each -> each.processes().isEmpty()).isPresent();
-boolean stopped = !parts.boots().awaits(module) && !supervisor.running().contains(module) && !supervisor.isClosing();
-boolean suspended = !supervisor.settings().failover(parts.home().module(module)) || parts.board().all().stream().anyMatch(each -> each.suspension() != null && (each.module().isEmpty() || each.module().equals(module)));
-DisplayState state = state(module);
-return new DrillView.Status(state.state(), state.isReady(), stopped, killed, suspended);
-}
+    private DrillView.Status status(String module, @Nullable DrillRecord stored)
+            throws IOException {
+        Supervisor supervisor = parts.supervisor();
+        boolean killed =
+                stored != null
+                        && stored.phase() == Phase.OPEN
+                        && stored.drill().hasReached(DrillStep.KILL)
+                        && victim(module).filter(each -> each.processes().isEmpty()).isPresent();
+        boolean stopped =
+                !parts.boots().awaits(module)
+                        && !supervisor.running().contains(module)
+                        && !supervisor.isClosing();
+        boolean suspended =
+                !supervisor.settings().failover(parts.home().module(module))
+                        || parts.board().all().stream()
+                                .anyMatch(
+                                        each ->
+                                                each.suspension() != null
+                                                        && (each.module().isEmpty()
+                                                                || each.module().equals(module)));
+        DisplayState state = state(module);
+        return new DrillView.Status(state.state(), state.isReady(), stopped, killed, suspended);
+    }
 
-private @Nullable String differences(Call call) throws IOException, CommandFailed {
-VerificationReport report = parts.handlers().invoke(ReplicationOperations.RFSVERIFY.arguments().with(Common.MODULE, call.module()), call);
-String failure = report.failure();
-if (report.differenceCount() > 0) { return report.differences().stream().limit(MAX_QUOTED_DIFFERENCES).collect(Collectors.joining("; ")); }
-if (failure != null) { throw new CommandFailed(Code.FAILED, failure); }
-return null;
-}
+    private @Nullable String differences(Call call) throws IOException, CommandFailed {
+        VerificationReport report =
+                parts.handlers()
+                        .invoke(
+                                ReplicationOperations.RFSVERIFY
+                                        .arguments()
+                                        .with(Common.MODULE, call.module()),
+                                call);
+        String failure = report.failure();
+        if (report.differenceCount() > 0) {
+            return report.differences().stream()
+                    .limit(MAX_QUOTED_DIFFERENCES)
+                    .collect(Collectors.joining("; "));
+        }
+        if (failure != null) {
+            throw new CommandFailed(Code.FAILED, failure);
+        }
+        return null;
+    }
 
-void endSilence(String module) {
-SupervisedProcess process = parts.supervisor().process(module);
-if (process != null) { process.endSilence(); }
-}
+    void endSilence(String module) {
+        SupervisedProcess process = parts.supervisor().process(module);
+        if (process != null) {
+            process.endSilence();
+        }
+    }
 
-/** Lets go of the module. The record stays released until the canary file is gone. */
-private void close(Call call) throws IOException, CommandFailed {
-String module = call.module();
-DrillRecord stored = store.unfinished().get(module);
-if (stored == null || stored.id() != call.get(DrillOperations.ID)) { return; }
-Drill drill = store.update(stored, each -> each.advancedTo(Phase.RELEASED)).drill();
-endSilence(module);
-boolean configured = parts.modules().isConfigured(module);
-DisplayState state = state(module);
-if (configured && !state.isReady()) { return; }
-if (!configured || state.state().serves()) { Canary.remove(drill); }
-if (!Canary.exists(drill)) {
-if (configured && drill.steps().size() > 1) {
-var _ = parts.handlers().invoke(ControlOperations.RESETLOOP.arguments().with(Common.MODULE, module), call);
-}
-var _ = store.update(stored, each -> each.advancedTo(Phase.CLOSED));
-}
-}
+    /** Lets go of the module. The record stays released until the canary file is gone. */
+    private void close(Call call) throws IOException, CommandFailed {
+        String module = call.module();
+        DrillRecord stored = store.unfinished().get(module);
+        if (stored == null || stored.id() != call.get(DrillOperations.ID)) {
+            return;
+        }
+        Drill drill = store.update(stored, each -> each.advancedTo(Phase.RELEASED)).drill();
+        endSilence(module);
+        boolean configured = parts.modules().isConfigured(module);
+        DisplayState state = state(module);
+        if (configured && !state.isReady()) {
+            return;
+        }
+        if (!configured || state.state().serves()) {
+            Canary.remove(drill);
+        }
+        if (!Canary.exists(drill)) {
+            if (configured && drill.steps().size() > 1) {
+                var _ =
+                        parts.handlers()
+                                .invoke(
+                                        ControlOperations.RESETLOOP
+                                                .arguments()
+                                                .with(Common.MODULE, module),
+                                        call);
+            }
+            var _ = store.update(stored, each -> each.advancedTo(Phase.CLOSED));
+        }
+    }
 }

@@ -1,142 +1,216 @@
 package safekit.node.admin.drill;
 
-import safekit.node.admin.supervision.BootStarts;
-import safekit.node.admin.operation.Call;
-import safekit.api.catalog.Catalog;
-import safekit.node.cluster.ClusterCommands;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
+import safekit.api.Problem.Code;
+import safekit.api.Role;
+import safekit.api.catalog.Catalog;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.DrillOperations;
+import safekit.api.catalog.MonitoringOperations;
+import safekit.api.drill.DrillReply;
+import safekit.api.drill.DrillReport;
+import safekit.api.job.JobSummary;
 import safekit.core.drill.DrillPlan;
 import safekit.core.drill.DrillRecord;
 import safekit.core.drill.DrillRefusals;
-import safekit.api.drill.DrillReply;
-import safekit.api.drill.DrillReport;
-import safekit.node.admin.operation.Handlers;
-import safekit.node.home.Home;
-import java.io.IOException;
-import safekit.api.job.JobSummary;
 import safekit.core.problem.Language;
-import java.util.List;
 import safekit.node.admin.install.Modules;
-import safekit.api.catalog.MonitoringOperations;
 import safekit.node.admin.link.NodeQuery;
-import java.util.Objects;
-import safekit.node.problem.ProblemBoard;
-import safekit.node.admin.warden.Records;
-import safekit.api.Role;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.supervision.BootStarts;
 import safekit.node.admin.supervision.Supervisor;
-import safekit.api.Problem.Code;
+import safekit.node.admin.warden.Records;
+import safekit.node.cluster.ClusterCommands;
+import safekit.node.home.Home;
+import safekit.node.problem.ProblemBoard;
+
 /** {@code safekit drill} and {@code safekit drill report} (docs/manual/drill.md). */
 public final class DrillHandlers {
-private static final System.Logger LOG = System.getLogger(DrillHandlers.class.getName());
-private static final int MAX_PORT = 65_535;
-private static final int MAX_TIMEOUT_SECONDS = 3600;
+    private static final System.Logger LOG = System.getLogger(DrillHandlers.class.getName());
+    private static final int MAX_PORT = 65_535;
+    private static final int MAX_TIMEOUT_SECONDS = 3600;
 
-/** With these, an administrator takes the module away from a drill. A plain start only helps it. */
-private static final List<String> OVERRULING = List.of("stop", "forcestop", "module stop", "shutdown", "stopstart", "restart", "swap", "prim", "primforce", "secondforce", "config", "-E", "deconfig", "failover", "maintenance on", "maintenance begin", "node drain", "rfs open");
+    /**
+     * With these, an administrator takes the module away from a drill. A plain start only helps it.
+     */
+    private static final List<String> OVERRULING =
+            List.of(
+                    "stop",
+                    "forcestop",
+                    "module stop",
+                    "shutdown",
+                    "stopstart",
+                    "restart",
+                    "swap",
+                    "prim",
+                    "primforce",
+                    "secondforce",
+                    "config",
+                    "-E",
+                    "deconfig",
+                    "failover",
+                    "maintenance on",
+                    "maintenance begin",
+                    "node drain",
+                    "rfs open");
 
-private final Parts parts;
-private final DrillStore store;
-private final DrillAgent agent;
-private volatile boolean started;
+    private final Parts parts;
+    private final DrillStore store;
+    private final DrillAgent agent;
+    private volatile boolean started;
 
-/** What drills use of safeadmin. */
-public record Parts(Home home, Modules modules, ClusterCommands cluster, Supervisor supervisor, BootStarts boots, Records records, NodeQuery query, Handlers handlers, ProblemBoard board) {}
+    /** What drills use of safeadmin. */
+    public record Parts(
+            Home home,
+            Modules modules,
+            ClusterCommands cluster,
+            Supervisor supervisor,
+            BootStarts boots,
+            Records records,
+            NodeQuery query,
+            Handlers handlers,
+            ProblemBoard board) {}
 
-/** Registers the handlers; nothing runs in the background before {@link #start}. */
-public DrillHandlers(Parts parts) {
-this.parts = parts;
-store = new DrillStore(parts.home());
-agent = new DrillAgent(parts, store);
-Handlers handlers = parts.handlers();
-handlers.add(DrillOperations.DRILL, this::drill);
-handlers.add(DrillOperations.REPORT, this::report);
-handlers.add(DrillOperations.NODE, this::answer);
-handlers.guard(ControlOperations.START, this::requireControl);
-for (String name : OVERRULING) { handlers.guard(Objects.requireNonNull(Catalog.find(name), name), this::overrule); }
-}
+    /** Registers the handlers; nothing runs in the background before {@link #start}. */
+    public DrillHandlers(Parts parts) {
+        this.parts = parts;
+        store = new DrillStore(parts.home());
+        agent = new DrillAgent(parts, store);
+        Handlers handlers = parts.handlers();
+        handlers.add(DrillOperations.DRILL, this::drill);
+        handlers.add(DrillOperations.REPORT, this::report);
+        handlers.add(DrillOperations.NODE, this::answer);
+        handlers.guard(ControlOperations.START, this::requireControl);
+        for (String name : OVERRULING) {
+            handlers.guard(Objects.requireNonNull(Catalog.find(name), name), this::overrule);
+        }
+    }
 
-/** Call this before the first command can arrive. */
-public void load() throws IOException { parts.modules().configured().forEach(store::load); }
+    /** Call this before the first command can arrive. */
+    public void load() throws IOException {
+        parts.modules().configured().forEach(store::load);
+    }
 
-/** Call this once it is known which modules run or will start. */
-public void start() {
-started = true;
-parts.board().addSource("the failover drills", new DrillKeeper(parts, store, agent));
-}
+    /** Call this once it is known which modules run or will start. */
+    public void start() {
+        started = true;
+        parts.board().addSource("the failover drills", new DrillKeeper(parts, store, agent));
+    }
 
-private DrillReply answer(Call call) throws IOException, CommandFailed {
-if (!started) { throw new CommandFailed(Code.BUSY, "safeadmin is starting"); }
-return agent.answer(call);
-}
+    private DrillReply answer(Call call) throws IOException, CommandFailed {
+        if (!started) {
+            throw new CommandFailed(Code.BUSY, "safeadmin is starting");
+        }
+        return agent.answer(call);
+    }
 
-private DrillReport drill(Call call) throws IOException, CommandFailed {
-String module = parts.modules().requiredActive(call.module()).name();
-checkArguments(call);
-Language language = language(call);
-JobSummary job = call.job();
-var nodes = new DrillNodes(parts.query(), module, job == null ? System.currentTimeMillis() : job.id());
-DrillPlan plan = new DrillPlanner(parts, call, nodes, language).plan();
-if (call.has(Common.DRY_RUN)) { return DrillReport.of(plan, language); }
-if (!agent.coordinated().add(module)) { throw DrillPlanner.refusal(DrillRefusals.busy(module), language); }
-try {
-new DrillRun(plan, nodes, call, language).run();
-return report(call);
-} catch (DrillStopped notBegun) {
-throw DrillPlanner.refusal(notBegun.problem(), language);
-} finally { agent.coordinated().remove(module); }
-}
+    private DrillReport drill(Call call) throws IOException, CommandFailed {
+        String module = parts.modules().requiredActive(call.module()).name();
+        checkArguments(call);
+        Language language = language(call);
+        JobSummary job = call.job();
+        var nodes =
+                new DrillNodes(
+                        parts.query(), module, job == null ? System.currentTimeMillis() : job.id());
+        DrillPlan plan = new DrillPlanner(parts, call, nodes, language).plan();
+        if (call.has(Common.DRY_RUN)) {
+            return DrillReport.of(plan, language);
+        }
+        if (!agent.coordinated().add(module)) {
+            throw DrillPlanner.refusal(DrillRefusals.busy(module), language);
+        }
+        try {
+            new DrillRun(plan, nodes, call, language).run();
+            return report(call);
+        } catch (DrillStopped notBegun) {
+            throw DrillPlanner.refusal(notBegun.problem(), language);
+        } finally {
+            agent.coordinated().remove(module);
+        }
+    }
 
-private static void checkArguments(Call call) throws CommandFailed {
-if (call.has(DrillOperations.PROBE)) {
-if (!call.caller().role().includes(Role.ADMIN)) { throw new CommandFailed(Code.FORBIDDEN, "a probe command needs the role Admin").because("it runs as root on both nodes"); }
-require(!call.get(DrillOperations.PROBE).isBlank(), "the probe command is empty");
-require(!call.has(DrillOperations.PORT), "give either --port or --probe, not both");
-}
-Integer port = call.find(DrillOperations.PORT);
-require(port == null || (port >= 1 && port <= MAX_PORT), "the port must be from 1 to " + MAX_PORT);
-int seconds = call.get(DrillOperations.TIMEOUT);
-require(seconds >= 1 && seconds <= MAX_TIMEOUT_SECONDS, "the timeout must be from 1 to " + MAX_TIMEOUT_SECONDS + " seconds");
-require(call.has(DrillOperations.YES) || call.has(Common.DRY_RUN), "a drill interrupts the application: read its plan with --dry-run, then agree with --yes");
-}
+    private static void checkArguments(Call call) throws CommandFailed {
+        if (call.has(DrillOperations.PROBE)) {
+            if (!call.caller().role().includes(Role.ADMIN)) {
+                throw new CommandFailed(Code.FORBIDDEN, "a probe command needs the role Admin")
+                        .because("it runs as root on both nodes");
+            }
+            require(!call.get(DrillOperations.PROBE).isBlank(), "the probe command is empty");
+            require(!call.has(DrillOperations.PORT), "give either --port or --probe, not both");
+        }
+        Integer port = call.find(DrillOperations.PORT);
+        require(
+                port == null || (port >= 1 && port <= MAX_PORT),
+                "the port must be from 1 to " + MAX_PORT);
+        int seconds = call.get(DrillOperations.TIMEOUT);
+        require(
+                seconds >= 1 && seconds <= MAX_TIMEOUT_SECONDS,
+                "the timeout must be from 1 to " + MAX_TIMEOUT_SECONDS + " seconds");
+        require(
+                call.has(DrillOperations.YES) || call.has(Common.DRY_RUN),
+                "a drill interrupts the application: read its plan with --dry-run, then agree with --yes");
+    }
 
-private static void require(boolean valid, String message) throws CommandFailed {
-if (!valid) { throw new CommandFailed(Code.INVALID_ARGUMENT, message); }
-}
+    private static void require(boolean valid, String message) throws CommandFailed {
+        if (!valid) {
+            throw new CommandFailed(Code.INVALID_ARGUMENT, message);
+        }
+    }
 
-private DrillReport report(Call call) throws IOException, CommandFailed {
-String module = parts.modules().required(call.module()).name();
-DrillRecord stored = store.find(module);
-if (stored == null) { throw new CommandFailed(Code.NOT_FOUND, "the module %s has had no drill on this node".formatted(module)).advise("run one with %s", "safekit drill -m " + module); }
-return DrillReport.of(stored, language(call));
-}
+    private DrillReport report(Call call) throws IOException, CommandFailed {
+        String module = parts.modules().required(call.module()).name();
+        DrillRecord stored = store.find(module);
+        if (stored == null) {
+            throw new CommandFailed(
+                            Code.NOT_FOUND,
+                            "the module %s has had no drill on this node".formatted(module))
+                    .advise("run one with %s", "safekit drill -m " + module);
+        }
+        return DrillReport.of(stored, language(call));
+    }
 
-private static Language language(Call call) { return Language.of(call.get(MonitoringOperations.PROBLEM_LANGUAGE)); }
+    private static Language language(Call call) {
+        return Language.of(call.get(MonitoringOperations.PROBLEM_LANGUAGE));
+    }
 
-/** Refuses a drill's own command if an administrator has acted since the drill decided on it. */
-private void requireControl(Call call) throws CommandFailed {
-if (call.author().equals(DrillNodes.AUTHOR)) {
-DrillRecord stored = store.unfinished().get(call.arguments().moduleName());
-if (stored == null || stored.phase() != DrillRecord.Phase.OPEN) { throw DrillAgent.ended(call.arguments().moduleName()); }
-}
-}
+    /**
+     * Refuses a drill's own command if an administrator has acted since the drill decided on it.
+     */
+    private void requireControl(Call call) throws CommandFailed {
+        if (call.author().equals(DrillNodes.AUTHOR)) {
+            DrillRecord stored = store.unfinished().get(call.arguments().moduleName());
+            if (stored == null || stored.phase() != DrillRecord.Phase.OPEN) {
+                throw DrillAgent.ended(call.arguments().moduleName());
+            }
+        }
+    }
 
-private void overrule(Call call) throws CommandFailed {
-requireControl(call);
-if (call.isAutomatic() || call.author().equals(DrillNodes.AUTHOR)) { return; }
-String named = call.arguments().moduleName();
-String command = "%s (%s)".formatted(call.operation().name(), call.author());
-for (DrillRecord stored : store.unfinished().values()) {
-String module = stored.drill().setup().module();
-if (named.isEmpty() || List.of(named.split(",", -1)).contains(module)) {
-try { var _ = store.update(stored, each -> each.overruled(command)); }
-catch (IOException e) {
-// The record in memory has changed, and a full disk must not block a stop.
-LOG.log(System.Logger.Level.ERROR, "the end of the drill of {0} cannot be stored: {1}", module, e);
-}
-}
-}
-}
+    private void overrule(Call call) throws CommandFailed {
+        requireControl(call);
+        if (call.isAutomatic() || call.author().equals(DrillNodes.AUTHOR)) {
+            return;
+        }
+        String named = call.arguments().moduleName();
+        String command = "%s (%s)".formatted(call.operation().name(), call.author());
+        for (DrillRecord stored : store.unfinished().values()) {
+            String module = stored.drill().setup().module();
+            if (named.isEmpty() || List.of(named.split(",", -1)).contains(module)) {
+                try {
+                    var _ = store.update(stored, each -> each.overruled(command));
+                } catch (IOException e) {
+                    // The record in memory has changed, and a full disk must not block a stop.
+                    LOG.log(
+                            System.Logger.Level.ERROR,
+                            "the end of the drill of {0} cannot be stored: {1}",
+                            module,
+                            e);
+                }
+            }
+        }
+    }
 }

@@ -1,83 +1,126 @@
 package safekit.node.admin.drill;
 
-import java.util.ArrayList;
-import safekit.node.cluster.Cluster;
-import safekit.core.drill.Drill;
-import safekit.core.drill.DrillRecord;
-import safekit.core.drill.DrillView;
-import safekit.core.problem.Fix;
-import java.util.HashMap;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import safekit.node.problem.ProblemBoard;
+import safekit.core.drill.Drill;
+import safekit.core.drill.DrillRecord;
+import safekit.core.drill.DrillRecord.Phase;
+import safekit.core.drill.DrillRecovery.Move;
+import safekit.core.drill.DrillView;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Problem;
 import safekit.core.problem.ProblemCode;
 import safekit.core.problem.Text;
-import safekit.core.drill.DrillRecovery.Move;
-import safekit.core.drill.DrillRecord.Phase;
-import safekit.core.problem.Problem;
+import safekit.node.cluster.Cluster;
+import safekit.node.problem.ProblemBoard;
+
 /**
- * Finishes the drills that have lost their job. It gives commands only on its own node, and only while
- * the other node confirms that no administrator has acted there. Used by one thread of the board.
+ * Finishes the drills that have lost their job. It gives commands only on its own node, and only
+ * while the other node confirms that no administrator has acted there. Used by one thread of the
+ * board.
  */
 final class DrillKeeper implements ProblemBoard.Source {
-private final DrillHandlers.Parts parts;
-private final DrillStore store;
-private final DrillAgent agent;
-private final Map<Drill.Setup, Restorer> restorers = new HashMap<>();
+    private final DrillHandlers.Parts parts;
+    private final DrillStore store;
+    private final DrillAgent agent;
+    private final Map<Drill.Setup, Restorer> restorers = new HashMap<>();
 
-DrillKeeper(DrillHandlers.Parts parts, DrillStore store, DrillAgent agent) { this.parts = parts; this.store = store; this.agent = agent; }
+    DrillKeeper(DrillHandlers.Parts parts, DrillStore store, DrillAgent agent) {
+        this.parts = parts;
+        this.store = store;
+        this.agent = agent;
+    }
 
-@Override public List<Problem> find() throws IOException {
-Cluster cluster = parts.cluster().current();
-Map<String, DrillRecord> unfinished = store.unfinished();
-restorers.keySet().removeIf(setup -> !unfinished.containsKey(setup.module()));
-var notices = new ArrayList<Problem>();
-for (DrillRecord stored : unfinished.values()) {
-Drill.Setup setup = stored.drill().setup();
-if (agent.coordinated().contains(setup.module())) {
-notices.add(ProblemCode.DRILL_RUNNING.here().in(setup.module()).with("author", setup.author()).fixedBy(Fix.run("safekit job cancel " + setup.id()).when("drill.cancel")));
-} else if (cluster != null && !parts.supervisor().isClosing()) {
-Problem notice = ProblemCode.DRILL_RESTORING.here().in(setup.module()).with("primary", setup.primary());
-try {
-if (recover(stored, cluster.ownNode())) { notices.add(notice); }
-} catch (DrillStopped obstacle) {
-notices.add(notice.with("obstacle", obstacle.problem().parameters().getOrDefault("reason", Text.empty())));
-}
-}
-}
-return notices;
-}
+    @Override
+    public List<Problem> find() throws IOException {
+        Cluster cluster = parts.cluster().current();
+        Map<String, DrillRecord> unfinished = store.unfinished();
+        restorers.keySet().removeIf(setup -> !unfinished.containsKey(setup.module()));
+        var notices = new ArrayList<Problem>();
+        for (DrillRecord stored : unfinished.values()) {
+            Drill.Setup setup = stored.drill().setup();
+            if (agent.coordinated().contains(setup.module())) {
+                notices.add(
+                        ProblemCode.DRILL_RUNNING
+                                .here()
+                                .in(setup.module())
+                                .with("author", setup.author())
+                                .fixedBy(
+                                        Fix.run("safekit job cancel " + setup.id())
+                                                .when("drill.cancel")));
+            } else if (cluster != null && !parts.supervisor().isClosing()) {
+                Problem notice =
+                        ProblemCode.DRILL_RESTORING
+                                .here()
+                                .in(setup.module())
+                                .with("primary", setup.primary());
+                try {
+                    if (recover(stored, cluster.ownNode())) {
+                        notices.add(notice);
+                    }
+                } catch (DrillStopped obstacle) {
+                    notices.add(
+                            notice.with(
+                                    "obstacle",
+                                    obstacle.problem()
+                                            .parameters()
+                                            .getOrDefault("reason", Text.empty())));
+                }
+            }
+        }
+        return notices;
+    }
 
-/** Makes at most one move. Returns whether the roles are still to be restored. */
-private boolean recover(DrillRecord known, String self) throws IOException, DrillStopped {
-Drill.Setup setup = known.drill().setup();
-Restorer restorer = restorers.computeIfAbsent(setup, _ -> new Restorer(new DrillNodes(parts.query(), setup.module(), setup.id())));
-DrillView peer;
-try {
-peer = restorer.nodes().view(setup.peerOf(self));
-} catch (DrillStopped unreachable) {
-if (orphan(known).phase() == Phase.OPEN) { throw unreachable; }
-restorer.nodes().run(self, DrillAgent.Task.CLOSE, "");
-return false;
-}
-if (peer.coordinating()) { return false; }
-DrillRecord stored = orphan(store.update(known, each -> each.mergedWith(setup.peerOf(self), peer.stored())));
-if (stored.phase() == Phase.OPEN) {
-DrillView.Status own = restorer.nodes().view(self).status();
-Move move = self.equals(setup.primary()) ? restorer.next(stored.drill(), own, peer.status()) : restorer.next(stored.drill(), peer.status(), own);
-if (move == Move.DONE) { var _ = store.update(stored, DrillRecord::restored); }
-else if (move != Move.GIVE_UP) {
-if (move.node(setup).equals(self)) { restorer.make(move, setup); }
-return true;
-}
-}
-restorer.nodes().run(self, DrillAgent.Task.CLOSE, "");
-return false;
-}
+    /** Makes at most one move. Returns whether the roles are still to be restored. */
+    private boolean recover(DrillRecord known, String self) throws IOException, DrillStopped {
+        Drill.Setup setup = known.drill().setup();
+        Restorer restorer =
+                restorers.computeIfAbsent(
+                        setup,
+                        _ ->
+                                new Restorer(
+                                        new DrillNodes(parts.query(), setup.module(), setup.id())));
+        DrillView peer;
+        try {
+            peer = restorer.nodes().view(setup.peerOf(self));
+        } catch (DrillStopped unreachable) {
+            if (orphan(known).phase() == Phase.OPEN) {
+                throw unreachable;
+            }
+            restorer.nodes().run(self, DrillAgent.Task.CLOSE, "");
+            return false;
+        }
+        if (peer.coordinating()) {
+            return false;
+        }
+        DrillRecord stored =
+                orphan(
+                        store.update(
+                                known, each -> each.mergedWith(setup.peerOf(self), peer.stored())));
+        if (stored.phase() == Phase.OPEN) {
+            DrillView.Status own = restorer.nodes().view(self).status();
+            Move move =
+                    self.equals(setup.primary())
+                            ? restorer.next(stored.drill(), own, peer.status())
+                            : restorer.next(stored.drill(), peer.status(), own);
+            if (move == Move.DONE) {
+                var _ = store.update(stored, DrillRecord::restored);
+            } else if (move != Move.GIVE_UP) {
+                if (move.node(setup).equals(self)) {
+                    restorer.make(move, setup);
+                }
+                return true;
+            }
+        }
+        restorer.nodes().run(self, DrillAgent.Task.CLOSE, "");
+        return false;
+    }
 
-private DrillRecord orphan(DrillRecord known) throws IOException {
-agent.endSilence(known.drill().setup().module());
-return store.update(known, each -> each.orphaned(System.currentTimeMillis()));
-}
+    private DrillRecord orphan(DrillRecord known) throws IOException {
+        agent.endSilence(known.drill().setup().module());
+        return store.update(known, each -> each.orphaned(System.currentTimeMillis()));
+    }
 }

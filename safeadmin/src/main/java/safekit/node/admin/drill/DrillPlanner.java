@@ -1,96 +1,169 @@
 package safekit.node.admin.drill;
 
+import static safekit.core.problem.Text.phrase;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
 import safekit.api.Arguments;
-import safekit.node.admin.operation.Call;
-import safekit.core.health.CheckResult;
-import safekit.api.monitoring.ClusterStatus;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
-import safekit.core.drill.Drill;
+import safekit.api.Problem.Code;
+import safekit.api.Result;
 import safekit.api.catalog.DrillOperations;
+import safekit.api.catalog.MonitoringOperations;
+import safekit.api.monitoring.ClusterStatus;
+import safekit.api.monitoring.HealthReport;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.service.Mode;
+import safekit.core.drill.Drill;
 import safekit.core.drill.DrillPlan;
 import safekit.core.drill.DrillRefusals;
 import safekit.core.drill.DrillView;
-import safekit.api.monitoring.HealthReport;
-import java.io.IOException;
+import safekit.core.health.CheckResult;
 import safekit.core.problem.Language;
-import safekit.core.config.module.service.Mode;
-import safekit.core.config.module.ModuleConfig;
-import safekit.api.catalog.MonitoringOperations;
-import java.util.Optional;
+import safekit.core.problem.Problem;
 import safekit.core.problem.ProblemCode;
-import safekit.core.status.ProtectionSummary;
-import safekit.api.Result;
-import java.util.Set;
 import safekit.core.problem.Severity;
 import safekit.core.problem.Text;
-import static safekit.core.problem.Text.phrase;
-import safekit.api.Problem.Code;
-import safekit.core.problem.Problem;
+import safekit.core.status.ProtectionSummary;
+import safekit.node.admin.operation.Call;
+
 /** Examines a pair, and plans its drill or refuses it. It changes nothing. */
 record DrillPlanner(DrillHandlers.Parts parts, Call call, DrillNodes nodes, Language language) {
-static CommandFailed refusal(Problem problem, Language language) {
-var failed = new CommandFailed(Code.CONFLICT, problem.what(language)).because(problem.cause(language));
-return problem.remedies().isEmpty() ? failed : failed.advise("\n    %s", problem.remedies().getFirst().command());
-}
+    static CommandFailed refusal(Problem problem, Language language) {
+        var failed =
+                new CommandFailed(Code.CONFLICT, problem.what(language))
+                        .because(problem.cause(language));
+        return problem.remedies().isEmpty()
+                ? failed
+                : failed.advise("\n    %s", problem.remedies().getFirst().command());
+    }
 
-DrillPlan plan() throws IOException, CommandFailed {
-try { return examine(); }
-catch (DrillStopped stopped) {
-Problem problem = stopped.problem();
-throw refusal(problem.code() == ProblemCode.DRILL_REFUSED ? problem : DrillRefusals.because(call.module(), Text.of(problem.cause(language)), "safekit status"), language);
-}
-}
+    DrillPlan plan() throws IOException, CommandFailed {
+        try {
+            return examine();
+        } catch (DrillStopped stopped) {
+            Problem problem = stopped.problem();
+            throw refusal(
+                    problem.code() == ProblemCode.DRILL_REFUSED
+                            ? problem
+                            : DrillRefusals.because(
+                                    call.module(),
+                                    Text.of(problem.cause(language)),
+                                    "safekit status"),
+                    language);
+        }
+    }
 
-private DrillPlan examine() throws IOException, CommandFailed, DrillStopped {
-String module = call.module();
-ModuleConfig config = parts.modules().active(module);
-if (config == null || config.mode() != Mode.MIRROR) { throw new DrillStopped(DrillRefusals.because(module, phrase("drill.refused.mode"))); }
-ClusterStatus status = invoke(MonitoringOperations.STATUS.arguments());
-String self = status.node();
-String peer = status.modules().stream().flatMap(each -> each.nodes().stream())
-.filter(each -> !each.node().equals(self) && Set.of("PRIM", "SECOND").contains(each.state())).map(ClusterStatus.Instance::node).findFirst().orElseThrow(() -> new DrillStopped(DrillRefusals.unpaired(module)));
-DrillView here = nodes.view(self);
-DrillView there = nodes.view(peer);
-boolean isPrimary = here.status().state().serves();
-refuseIf(isPrimary ? DrillRefusals.ofPair(module, here, there) : DrillRefusals.ofPair(module, there, here));
-Drill.Setup setup = isPrimary ? setup(config, self, peer) : setup(config, peer, self);
-var plan = new DrillPlan(setup, config, nodes.find(setup.primary(), DrillAgent.Task.VICTIM, ""), call.has(DrillOperations.LOSS));
-refuseIf(DrillRefusals.ofPlan(plan, call.has(DrillOperations.PROBE)));
-requireHealth(status);
-return plan;
-}
+    private DrillPlan examine() throws IOException, CommandFailed, DrillStopped {
+        String module = call.module();
+        ModuleConfig config = parts.modules().active(module);
+        if (config == null || config.mode() != Mode.MIRROR) {
+            throw new DrillStopped(DrillRefusals.because(module, phrase("drill.refused.mode")));
+        }
+        ClusterStatus status = invoke(MonitoringOperations.STATUS.arguments());
+        String self = status.node();
+        String peer =
+                status.modules().stream()
+                        .flatMap(each -> each.nodes().stream())
+                        .filter(
+                                each ->
+                                        !each.node().equals(self)
+                                                && Set.of("PRIM", "SECOND").contains(each.state()))
+                        .map(ClusterStatus.Instance::node)
+                        .findFirst()
+                        .orElseThrow(() -> new DrillStopped(DrillRefusals.unpaired(module)));
+        DrillView here = nodes.view(self);
+        DrillView there = nodes.view(peer);
+        boolean isPrimary = here.status().state().serves();
+        refuseIf(
+                isPrimary
+                        ? DrillRefusals.ofPair(module, here, there)
+                        : DrillRefusals.ofPair(module, there, here));
+        Drill.Setup setup = isPrimary ? setup(config, self, peer) : setup(config, peer, self);
+        var plan =
+                new DrillPlan(
+                        setup,
+                        config,
+                        nodes.find(setup.primary(), DrillAgent.Task.VICTIM, ""),
+                        call.has(DrillOperations.LOSS));
+        refuseIf(DrillRefusals.ofPlan(plan, call.has(DrillOperations.PROBE)));
+        requireHealth(status);
+        return plan;
+    }
 
-private Drill.Setup setup(ModuleConfig config, String primary, String secondary) throws IOException, CommandFailed {
-String address = config.virtualAddresses().stream().map(each -> each.address().host()).findFirst().orElse(null);
-Integer port = call.find(DrillOperations.PORT);
-if (port == null && address != null && !call.has(DrillOperations.PROBE)) { port = DrillPlan.checkedPort(config, address).orElse(null); }
-return new Drill.Setup(nodes.id(), call.module(), call.author(), parts.cluster().required().ownNode(), primary, secondary, address, port, Canary.place(config), call.get(DrillOperations.TIMEOUT));
-}
+    private Drill.Setup setup(ModuleConfig config, String primary, String secondary)
+            throws IOException, CommandFailed {
+        String address =
+                config.virtualAddresses().stream()
+                        .map(each -> each.address().host())
+                        .findFirst()
+                        .orElse(null);
+        Integer port = call.find(DrillOperations.PORT);
+        if (port == null && address != null && !call.has(DrillOperations.PROBE)) {
+            port = DrillPlan.checkedPort(config, address).orElse(null);
+        }
+        return new Drill.Setup(
+                nodes.id(),
+                call.module(),
+                call.author(),
+                parts.cluster().required().ownNode(),
+                primary,
+                secondary,
+                address,
+                port,
+                Canary.place(config),
+                call.get(DrillOperations.TIMEOUT));
+    }
 
-private void requireHealth(ClusterStatus status) throws IOException, CommandFailed, DrillStopped {
-for (HealthReport.Finding each : invoke(MonitoringOperations.HEALTHCHECK.arguments()).results()) {
-if (each.level().equalsIgnoreCase(CheckResult.Level.ERROR.name())) { throw unhealthy(each.what(), "healthcheck"); }
-}
-for (ClusterStatus.Finding each : status.matters()) {
-if (each.module().equals(call.module()) && !each.severity().equals(Severity.NOTICE.word())) { throw unhealthy(each.what(), "status"); }
-}
-// An acknowledgement silences this warning, but the secondary still could not take over.
-for (ClusterStatus.Module each : status.modules()) {
-ClusterStatus.Protection protection = each.protection();
-if (protection != null && protection.health().equalsIgnoreCase(ProtectionSummary.Health.FAILING.name())) { throw unhealthy(protection.text(), "status"); }
-}
-}
+    private void requireHealth(ClusterStatus status)
+            throws IOException, CommandFailed, DrillStopped {
+        for (HealthReport.Finding each :
+                invoke(MonitoringOperations.HEALTHCHECK.arguments()).results()) {
+            if (each.level().equalsIgnoreCase(CheckResult.Level.ERROR.name())) {
+                throw unhealthy(each.what(), "healthcheck");
+            }
+        }
+        for (ClusterStatus.Finding each : status.matters()) {
+            if (each.module().equals(call.module())
+                    && !each.severity().equals(Severity.NOTICE.word())) {
+                throw unhealthy(each.what(), "status");
+            }
+        }
+        // An acknowledgement silences this warning, but the secondary still could not take over.
+        for (ClusterStatus.Module each : status.modules()) {
+            ClusterStatus.Protection protection = each.protection();
+            if (protection != null
+                    && protection
+                            .health()
+                            .equalsIgnoreCase(ProtectionSummary.Health.FAILING.name())) {
+                throw unhealthy(protection.text(), "status");
+            }
+        }
+    }
 
-private DrillStopped unhealthy(String what, String command) {
-return new DrillStopped(DrillRefusals.because(call.module(), phrase("drill.refused.unhealthy", what), "safekit %s -m %s".formatted(command, call.module())));
-}
+    private DrillStopped unhealthy(String what, String command) {
+        return new DrillStopped(
+                DrillRefusals.because(
+                        call.module(),
+                        phrase("drill.refused.unhealthy", what),
+                        "safekit %s -m %s".formatted(command, call.module())));
+    }
 
-private <R extends Result> R invoke(Arguments<R> query) throws IOException, CommandFailed {
-return parts.handlers().invoke(query.with(Common.MODULE, call.module()).with(MonitoringOperations.PROBLEM_LANGUAGE, call.get(MonitoringOperations.PROBLEM_LANGUAGE)), call);
-}
+    private <R extends Result> R invoke(Arguments<R> query) throws IOException, CommandFailed {
+        return parts.handlers()
+                .invoke(
+                        query.with(Common.MODULE, call.module())
+                                .with(
+                                        MonitoringOperations.PROBLEM_LANGUAGE,
+                                        call.get(MonitoringOperations.PROBLEM_LANGUAGE)),
+                        call);
+    }
 
-private static void refuseIf(Optional<Problem> refusal) throws DrillStopped {
-if (refusal.isPresent()) { throw new DrillStopped(refusal.get()); }
-}
+    private static void refuseIf(Optional<Problem> refusal) throws DrillStopped {
+        if (refusal.isPresent()) {
+            throw new DrillStopped(refusal.get());
+        }
+    }
 }

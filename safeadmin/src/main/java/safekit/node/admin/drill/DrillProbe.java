@@ -1,54 +1,82 @@
 package safekit.node.admin.drill;
 
-import safekit.core.drill.Drill;
-import java.nio.file.Files;
-import safekit.node.home.Home;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.io.InputStream;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.nio.file.Path;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import safekit.core.drill.Drill;
+import safekit.node.home.Home;
+
 /** Tests the application as a client would. */
 final class DrillProbe {
-private static final int CONNECT_MILLIS = 1000;
-private static final int COMMAND_SECONDS = 10;
-private static final int MAX_QUOTED_BYTES = 300;
+    private static final int CONNECT_MILLIS = 1000;
+    private static final int COMMAND_SECONDS = 10;
+    private static final int MAX_QUOTED_BYTES = 300;
 
-private DrillProbe() {}
+    private DrillProbe() {}
 
-/** Returns why the application has not answered; null if it has. */
-static @Nullable String failure(Home home, Drill drill, String command) throws IOException {
-String address = drill.setup().address();
-Integer port = drill.setup().port();
-if (address == null || port == null) { return run(home, drill, command); }
-try (var socket = new Socket()) {
-socket.connect(new InetSocketAddress(address, port), CONNECT_MILLIS);
-return null;
-} catch (IOException e) { return Objects.requireNonNullElse(e.getMessage(), e.toString()); }
-}
+    /** Returns why the application has not answered; null if it has. */
+    static @Nullable String failure(Home home, Drill drill, String command) throws IOException {
+        String address = drill.setup().address();
+        Integer port = drill.setup().port();
+        if (address == null || port == null) {
+            return run(home, drill, command);
+        }
+        try (var socket = new Socket()) {
+            socket.connect(new InetSocketAddress(address, port), CONNECT_MILLIS);
+            return null;
+        } catch (IOException e) {
+            return Objects.requireNonNullElse(e.getMessage(), e.toString());
+        }
+    }
 
-private static @Nullable String run(Home home, Drill drill, String command) throws IOException {
-// boundcmd ends the command even if safeadmin dies meanwhile.
-var builder = new ProcessBuilder(home.bin().resolve("boundcmd").toString(), "" + COMMAND_SECONDS, "sh", "-c", command).directory(Path.of("/").toFile()).redirectErrorStream(true);
-builder.environment().putAll(Map.of("SAFEMODULE", drill.setup().module(), "DRILL_ID", "" + drill.setup().id(), "DRILL_STEP", drill.steps().getLast().step().name(), "DRILL_ADDRESS", Objects.requireNonNullElse(drill.setup().address(), "")));
-// Not a pipe, which a background process of the command could keep open.
-Path file = Files.createTempFile("safekit-probe", null);
-try (InputStream output = Files.newInputStream(file)) {
-long begun = System.nanoTime();
-Process process = builder.redirectOutput(file.toFile()).start();
-Files.delete(file);
-process.getOutputStream().close();
-int code = process.onExit().join().exitValue();
-if (code == 0) { return null; }
-boolean late = System.nanoTime() - begun >= TimeUnit.SECONDS.toNanos(COMMAND_SECONDS);
-String end = late ? "timeout after " + COMMAND_SECONDS + " s" : "exit code " + code;
-String text = new String(output.readNBytes(MAX_QUOTED_BYTES), StandardCharsets.UTF_8).strip();
-return text.isEmpty() ? end : text + " (" + end + ")";
-} finally { Files.deleteIfExists(file); }
-}
+    private static @Nullable String run(Home home, Drill drill, String command) throws IOException {
+        // boundcmd ends the command even if safeadmin dies meanwhile.
+        var builder =
+                new ProcessBuilder(
+                                home.bin().resolve("boundcmd").toString(),
+                                "" + COMMAND_SECONDS,
+                                "sh",
+                                "-c",
+                                command)
+                        .directory(Path.of("/").toFile())
+                        .redirectErrorStream(true);
+        builder.environment()
+                .putAll(
+                        Map.of(
+                                "SAFEMODULE",
+                                drill.setup().module(),
+                                "DRILL_ID",
+                                "" + drill.setup().id(),
+                                "DRILL_STEP",
+                                drill.steps().getLast().step().name(),
+                                "DRILL_ADDRESS",
+                                Objects.requireNonNullElse(drill.setup().address(), "")));
+        // Not a pipe, which a background process of the command could keep open.
+        Path file = Files.createTempFile("safekit-probe", null);
+        try (InputStream output = Files.newInputStream(file)) {
+            long begun = System.nanoTime();
+            Process process = builder.redirectOutput(file.toFile()).start();
+            Files.delete(file);
+            process.getOutputStream().close();
+            int code = process.onExit().join().exitValue();
+            if (code == 0) {
+                return null;
+            }
+            boolean late = System.nanoTime() - begun >= TimeUnit.SECONDS.toNanos(COMMAND_SECONDS);
+            String end = late ? "timeout after " + COMMAND_SECONDS + " s" : "exit code " + code;
+            String text =
+                    new String(output.readNBytes(MAX_QUOTED_BYTES), StandardCharsets.UTF_8).strip();
+            return text.isEmpty() ? end : text + " (" + end + ")";
+        } finally {
+            Files.deleteIfExists(file);
+        }
+    }
 }

@@ -1,17 +1,25 @@
 package safekit.node.admin.drill;
 
 import safekit.core.drill.Drill;
-import safekit.core.problem.Text;
 import safekit.core.problem.Problem;
+import safekit.core.problem.Text;
+
 /** Thrown when a drill cannot go on. */
 final class DrillStopped extends Exception {
-private static final long serialVersionUID = 1;
+    private static final long serialVersionUID = 1;
 
-private final transient Problem problem;
+    private final transient Problem problem;
 
-DrillStopped(Problem problem) { super(problem.cause()); this.problem = problem; }
+    DrillStopped(Problem problem) {
+        super(problem.cause());
+        this.problem = problem;
+    }
 
-static DrillStopped interrupted(Text reason) { return new DrillStopped(Drill.interruption(reason)); }
+    static DrillStopped interrupted(Text reason) {
+        return new DrillStopped(Drill.interruption(reason));
+    }
 
-Problem problem() { return problem; }
+    Problem problem() {
+        return problem;
+    }
 }

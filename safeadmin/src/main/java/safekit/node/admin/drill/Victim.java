@@ -1,53 +1,67 @@
 package safekit.node.admin.drill;
 
-import safekit.node.errd.ApplicationProcesses;
-import java.util.Collections;
-import java.util.stream.Collectors;
-import safekit.core.drill.DrillPlan;
-import java.time.Duration;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import safekit.core.config.module.ModuleConfig;
-import safekit.node.errd.ModuleServices;
-import safekit.core.config.module.application.MonitoredProcess;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.application.MonitoredProcess;
+import safekit.core.drill.DrillPlan;
 import safekit.linux.process.ProcessEntry;
 import safekit.linux.process.ProcessTable;
-import java.util.Set;
 import safekit.linux.process.Signals;
+import safekit.node.errd.ApplicationProcesses;
+import safekit.node.errd.ModuleServices;
+
 /** The process or service that a drill kills, and its processes on this node. */
 record Victim(MonitoredProcess monitored, List<ProcessEntry> processes) {
-private static final Duration TO_DIE = Duration.ofSeconds(10);
-private static final Duration POLL = Duration.ofMillis(20);
-private static final Set<String> OWN = Set.of("safekit.node.admin.Main", "safekit.node.module.Main");
+    private static final Duration TO_DIE = Duration.ofSeconds(10);
+    private static final Duration POLL = Duration.ofMillis(20);
+    private static final Set<String> OWN =
+            Set.of("safekit.node.admin.Main", "safekit.node.module.Main");
 
-static Optional<Victim> of(ModuleConfig config) throws IOException {
-Optional<MonitoredProcess> monitored = DrillPlan.killable(config, ModuleServices.managed(config.user()));
-return monitored.isEmpty() ? Optional.empty() : Optional.of(new Victim(monitored.get(), ApplicationProcesses.of(monitored.get())));
-}
+    static Optional<Victim> of(ModuleConfig config) throws IOException {
+        Optional<MonitoredProcess> monitored =
+                DrillPlan.killable(config, ModuleServices.managed(config.user()));
+        return monitored.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Victim(monitored.get(), ApplicationProcesses.of(monitored.get())));
+    }
 
-/** A name that matches unrelated processes, such as java, could hit another application. */
-boolean isUnambiguous() {
-Set<Integer> ids = processes.stream().map(ProcessEntry::id).collect(Collectors.toSet());
-long roots = processes.stream().filter(each -> !ids.contains(each.parent())).count();
-return (monitored.service() ? roots > 0 : roots == 1) && processes.stream().allMatch(each -> Collections.disjoint(each.arguments(), OWN));
-}
+    /** A name that matches unrelated processes, such as java, could hit another application. */
+    boolean isUnambiguous() {
+        Set<Integer> ids = processes.stream().map(ProcessEntry::id).collect(Collectors.toSet());
+        long roots = processes.stream().filter(each -> !ids.contains(each.parent())).count();
+        return (monitored.service() ? roots > 0 : roots == 1)
+                && processes.stream().allMatch(each -> Collections.disjoint(each.arguments(), OWN));
+    }
 
-/** Returns when the processes are gone, so that they cannot be mistaken for their successors. */
-void kill() throws IOException {
-for (ProcessEntry process : processes) { boolean _ = Signals.send(process, Signals.KILL); }
-long begun = System.nanoTime();
-for (ProcessEntry process : processes) {
-while (lives(process)) {
-if (System.nanoTime() - begun > TO_DIE.toNanos()) { throw new IOException("process %d has not ended after SIGKILL".formatted(process.id())); }
-LockSupport.parkNanos(POLL.toNanos());
-}
-}
-}
+    /**
+     * Returns when the processes are gone, so that they cannot be mistaken for their successors.
+     */
+    void kill() throws IOException {
+        for (ProcessEntry process : processes) {
+            boolean _ = Signals.send(process, Signals.KILL);
+        }
+        long begun = System.nanoTime();
+        for (ProcessEntry process : processes) {
+            while (lives(process)) {
+                if (System.nanoTime() - begun > TO_DIE.toNanos()) {
+                    throw new IOException(
+                            "process %d has not ended after SIGKILL".formatted(process.id()));
+                }
+                LockSupport.parkNanos(POLL.toNanos());
+            }
+        }
+    }
 
-private static boolean lives(ProcessEntry process) throws IOException {
-ProcessEntry now = ProcessTable.byId(process.id());
-return now != null && !now.zombie() && now.startTicks() == process.startTicks();
-}
+    private static boolean lives(ProcessEntry process) throws IOException {
+        ProcessEntry now = ProcessTable.byId(process.id());
+        return now != null && !now.zombie() && now.startTicks() == process.startTicks();
+    }
 }

@@ -1,6 +1,5 @@
 package safekit.node.admin.health;
 
-import safekit.node.admin.drill.DrillStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +20,7 @@ import safekit.core.health.Fact;
 import safekit.core.health.Fact.Topic;
 import safekit.core.health.SetupChecks;
 import safekit.core.status.Condition;
+import safekit.node.admin.drill.DrillStore;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.install.Requirements;
 import safekit.node.cluster.Cluster;
@@ -71,7 +71,8 @@ public final class LocalFacts {
         running.forEach((topic, task) -> facts.addAll(await(topic, task)));
         probe.seriousProblems(module).forEach(problem -> facts.add(new Fact.Reported(problem)));
         if (full) {
-            facts.addAll(SetupChecks.of(module, config, probe.survivesReboot(home.module(module)))); facts.addAll(DrillStore.risks(home.module(module), config));
+            facts.addAll(SetupChecks.of(module, config, probe.survivesReboot(home.module(module))));
+            facts.addAll(DrillStore.risks(home.module(module), config));
         }
         Optional<Condition> after = condition(module);
         if (after.isPresent() && after.map(Condition::state).equals(before.map(Condition::state))) {

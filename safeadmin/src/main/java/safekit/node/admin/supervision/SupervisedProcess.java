@@ -1,7 +1,5 @@
 package safekit.node.admin.supervision;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CompletableFuture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +7,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import safekit.linux.process.ProcessIdentity;
@@ -76,9 +76,10 @@ public final class SupervisedProcess {
 
     private final @Nullable StartProgress progress;
 
-/** Completes when the peer may learn that a drill has killed the process. */
-private final CompletableFuture<Boolean> silence = new CompletableFuture<>();
-private volatile boolean drilled;
+    /** Completes when the peer may learn that a drill has killed the process. */
+    private final CompletableFuture<Boolean> silence = new CompletableFuture<>();
+
+    private volatile boolean drilled;
 
     private SupervisedProcess(
             ModuleHome module,
@@ -221,14 +222,27 @@ private volatile boolean drilled;
         if (byForce) {
             forced = true;
         }
-        unwanted = true; endSilence(); }
+        unwanted = true;
+        endSilence();
+    }
 
-void beginSilence(Duration limit) { drilled = true; var _ = silence.completeOnTimeout(true, limit.toMillis(), TimeUnit.MILLISECONDS); }
+    void beginSilence(Duration limit) {
+        drilled = true;
+        var _ = silence.completeOnTimeout(true, limit.toMillis(), TimeUnit.MILLISECONDS);
+    }
 
-/** Ends what {@link Supervisor#killSilently} has begun, if anything. */
-public void endSilence() { if (drilled) { silence.complete(true); } }
+    /** Ends what {@link Supervisor#killSilently} has begun, if anything. */
+    public void endSilence() {
+        if (drilled) {
+            silence.complete(true);
+        }
+    }
 
-void awaitEndOfSilence() { if (drilled) { var _ = silence.join(); } }
+    void awaitEndOfSilence() {
+        if (drilled) {
+            var _ = silence.join();
+        }
+    }
 
     /**
      * Takes what the process says with each sign of life: whether it will stop by itself, for
@@ -271,7 +285,10 @@ void awaitEndOfSilence() { if (drilled) { var _ = silence.join(); } }
         return killedEarly ? List.of(cause(code), tooShort()) : List.of(cause(code));
     }
 
-    private String cause(int code) { if (drilled) { return "the process of the module was killed by a failover drill"; }
+    private String cause(int code) {
+        if (drilled) {
+            return "the process of the module was killed by a failover drill";
+        }
         if (stuckMillis > 0) {
             return "the process of the module was starting, made no progress for %d ms and was killed"
                     .formatted(stuckMillis);

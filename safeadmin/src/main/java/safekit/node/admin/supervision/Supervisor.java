@@ -284,16 +284,19 @@ public final class Supervisor implements AutoCloseable {
     }
 
     /**
- * Simulates the loss of this node for one module. Its process is killed and cleaned up after as in any crash,
- * so it can write nothing more. But the peer is not told, and the module does not restart, until
- * {@link SupervisedProcess#endSilence}, the limit, or a restart of safeadmin.
- */
-public void killSilently(String name, Duration limit) {
-SupervisedProcess process = process(name);
-if (process != null) { process.beginSilence(limit); kill(name, process); }
-}
+     * Simulates the loss of this node for one module. Its process is killed and cleaned up after as
+     * in any crash, so it can write nothing more. But the peer is not told, and the module does not
+     * restart, until {@link SupervisedProcess#endSilence}, the limit, or a restart of safeadmin.
+     */
+    public void killSilently(String name, Duration limit) {
+        SupervisedProcess process = process(name);
+        if (process != null) {
+            process.beginSilence(limit);
+            kill(name, process);
+        }
+    }
 
-private void kill(String name, SupervisedProcess process) {
+    private void kill(String name, SupervisedProcess process) {
         process.kill(() -> cleaner.cutOff(name));
     }
 
@@ -373,7 +376,8 @@ private void kill(String name, SupervisedProcess process) {
         }
         try {
             if (isDead(name, process, code)) {
-                clean(name, process.death(code)); process.awaitEndOfSilence();
+                clean(name, process.death(code));
+                process.awaitEndOfSilence();
             }
         } finally {
             gone(name, process, code);

@@ -1,7 +1,5 @@
 package safekit.node.admin.handler.monitoring;
 
-import safekit.node.admin.drill.DrillStore;
-import safekit.api.monitoring.PassedDrill;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +13,7 @@ import safekit.api.catalog.MonitoringOperations;
 import safekit.api.catalog.SuggestedCommands;
 import safekit.api.monitoring.ClusterStatus;
 import safekit.api.monitoring.NodeStatus;
+import safekit.api.monitoring.PassedDrill;
 import safekit.core.farm.MemberTable;
 import safekit.core.problem.Fix;
 import safekit.core.problem.Language;
@@ -26,6 +25,7 @@ import safekit.core.status.Judgement;
 import safekit.core.status.Member;
 import safekit.core.status.MemberText;
 import safekit.core.status.Verdict;
+import safekit.node.admin.drill.DrillStore;
 import safekit.node.admin.health.CurrentMembers;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.operation.Call;
@@ -54,26 +54,30 @@ public record StatusHandlers(
                 MonitoringOperations.STATUS,
                 call ->
                         ClusterStatus.of(
-                                status(call),
-                                SuggestedCommands::parse,
-                                Language.of(call.get(MonitoringOperations.PROBLEM_LANGUAGE)),
-                                Dates.now().getEpochSecond()).withDrills(passedDrills(call)));
+                                        status(call),
+                                        SuggestedCommands::parse,
+                                        Language.of(
+                                                call.get(MonitoringOperations.PROBLEM_LANGUAGE)),
+                                        Dates.now().getEpochSecond())
+                                .withDrills(passedDrills(call)));
         handlers.add(
                 MonitoringOperations.STATUS_NODE,
                 _ -> new NodeStatus(MemberText.print(local.asMember(""))));
     }
 
     private List<PassedDrill> passedDrills(Call call) throws IOException {
-var passed = new ArrayList<PassedDrill>();
-for (String name : modules.configured()) {
-boolean wanted = !call.has(Common.MODULE) || name.equals(call.module());
-PassedDrill drill = wanted ? DrillStore.lastPass(home.module(name)) : null;
-if (drill != null) { passed.add(drill); }
-}
-return passed;
-}
+        var passed = new ArrayList<PassedDrill>();
+        for (String name : modules.configured()) {
+            boolean wanted = !call.has(Common.MODULE) || name.equals(call.module());
+            PassedDrill drill = wanted ? DrillStore.lastPass(home.module(name)) : null;
+            if (drill != null) {
+                passed.add(drill);
+            }
+        }
+        return passed;
+    }
 
-/** Before it reports that all is well, it has the other nodes confirm that. */
+    /** Before it reports that all is well, it has the other nodes confirm that. */
     Verdict status(Call call) throws IOException, CommandFailed {
         String module = call.has(Common.MODULE) ? Modules.valid(call.module()) : null;
         Cluster applied = cluster.current();
