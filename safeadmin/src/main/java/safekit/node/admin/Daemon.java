@@ -27,6 +27,7 @@ import safekit.core.mirror.Command;
 import safekit.core.mirror.Order;
 import safekit.node.admin.arbiter.LockStore;
 import safekit.node.admin.configure.Services;
+import safekit.node.admin.drill.DrillHandlers;
 import safekit.node.admin.handler.JobHandlers;
 import safekit.node.admin.handler.monitoring.ProblemHistory;
 import safekit.node.admin.health.ModuleProbe;
@@ -117,6 +118,7 @@ final class Daemon implements AutoCloseable {
     private final BootStarts bootStarts;
     private final VolumeWatch volumes;
     private final Watchdogs watchdogs;
+    private final DrillHandlers drills;
     private final ScheduledExecutorService later =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("boot").daemon().factory());
@@ -223,7 +225,23 @@ final class Daemon implements AutoCloseable {
         this.snmp = new SnmpExport(home, events.bus(), supervisor.settings().sight(), dispatcher);
         this.notifications = new Notifications(home, cluster, web.entries());
         this.watchdogs = new Watchdogs(home, modules, supervisor::wanted, problems);
+        this.drills = drills(parts.records());
         this.shared = register(services, parts.records());
+    }
+
+    private DrillHandlers drills(Records records) {
+        var query = new NodeQuery(home, cluster, here);
+        return new DrillHandlers(
+                new DrillHandlers.Parts(
+                        home,
+                        modules,
+                        cluster,
+                        supervisor,
+                        bootStarts,
+                        records,
+                        query,
+                        handlers,
+                        problems));
     }
 
     private HandlerParts register(Services services, Records records) {
@@ -264,6 +282,7 @@ final class Daemon implements AutoCloseable {
         Files.createDirectories(home.cluster());
         FileModes.restrict(home, modules);
         configParts.recover();
+        drills.load();
         boolean _ = maintenance.reconcile();
         loadCluster(true);
         boolean boot = bootMark.isNewBoot();
@@ -281,6 +300,7 @@ final class Daemon implements AutoCloseable {
                 "the host names", () -> ClusterChecks.unresolvedNames(cluster.current()));
         topology.recover();
         health.start(problems);
+        drills.start();
         snmp.start(shared::lastKnownStatus);
         web.start(problems);
         notifications.start(problems);

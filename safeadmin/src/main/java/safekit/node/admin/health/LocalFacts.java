@@ -20,6 +20,7 @@ import safekit.core.health.Fact;
 import safekit.core.health.Fact.Topic;
 import safekit.core.health.SetupChecks;
 import safekit.core.status.Condition;
+import safekit.node.admin.drill.DrillStore;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.install.Requirements;
 import safekit.node.cluster.Cluster;
@@ -71,6 +72,7 @@ public final class LocalFacts {
         probe.seriousProblems(module).forEach(problem -> facts.add(new Fact.Reported(problem)));
         if (full) {
             facts.addAll(SetupChecks.of(module, config, probe.survivesReboot(home.module(module))));
+            facts.addAll(DrillStore.risks(home.module(module), config));
         }
         Optional<Condition> after = condition(module);
         if (after.isPresent() && after.map(Condition::state).equals(before.map(Condition::state))) {

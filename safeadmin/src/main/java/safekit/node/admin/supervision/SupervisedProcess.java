@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import safekit.linux.process.ProcessIdentity;
@@ -73,6 +75,11 @@ public final class SupervisedProcess {
     private volatile long stuckMillis;
 
     private final @Nullable StartProgress progress;
+
+    /** Completes when the peer may learn that a drill has killed the process. */
+    private final CompletableFuture<Boolean> silence = new CompletableFuture<>();
+
+    private volatile boolean drilled;
 
     private SupervisedProcess(
             ModuleHome module,
@@ -216,6 +223,25 @@ public final class SupervisedProcess {
             forced = true;
         }
         unwanted = true;
+        endSilence();
+    }
+
+    void beginSilence(Duration limit) {
+        drilled = true;
+        var _ = silence.completeOnTimeout(true, limit.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Ends what {@link Supervisor#killSilently} has begun, if anything. */
+    public void endSilence() {
+        if (drilled) {
+            silence.complete(true);
+        }
+    }
+
+    void awaitEndOfSilence() {
+        if (drilled) {
+            var _ = silence.join();
+        }
     }
 
     /**
@@ -260,6 +286,9 @@ public final class SupervisedProcess {
     }
 
     private String cause(int code) {
+        if (drilled) {
+            return "the process of the module was killed by a failover drill";
+        }
         if (stuckMillis > 0) {
             return "the process of the module was starting, made no progress for %d ms and was killed"
                     .formatted(stuckMillis);
