@@ -1,0 +1,137 @@
+# shellcheck shell=bash
+# Guests with their own kernel (User-Mode Linux) and systemd: node1 at 10.1.0.1, up to node3. They share a
+# network namespace without a route out, in which clients run at 10.1.0.254 with "outside COMMAND".
+#
+#   guest_packages=nginx guest_hook=$vms/my-hook guest_kernel_arguments=audit=1    # optional; see build-image
+#   start_guests 13 safekit.deb node1 node2
+#   on node1 safekit status
+#
+# When the script exits, everything is removed except the logs in $work.
+vms=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
+: "${guest_packages:=}" "${guest_hook:=}" "${guest_kernel_arguments:=}" "${guest_memory:=1G}"
+deadline=${VMS_DEADLINE:-600} # Seconds that any condition or command may take.
+net=safekit-vms-$$
+sockets=/run/$net # The path of a socket must be short.
+work=${vms%/packaging/vms}/target/vms/$(date +%Y%m%d-%H%M%S)-$$
+guests=()
+
+step() { echo "$(date +%T) $*"; }
+fail() {
+    echo "FAILED: $*" >&2
+    exit 1
+}
+logged() { # file, command: its output is shown only when it fails
+    "${@:2}" >>"$work/$1" 2>&1 || fail "${*:2}"$'\n'"$(tail -n 20 "$work/$1")"
+}
+await() { # command that succeeds in the end
+    local end=$((SECONDS + deadline))
+    until "$@" >"$work/await.log" 2>&1; do
+        if [ $SECONDS -gt $end ]; then fail "not within $deadline s: $*"$'\n'"$(cat "$work/await.log")"; fi
+        sleep 1
+    done
+}
+
+address_of() { echo "10.1.0.${1#node}"; }
+outside() { nsenter --net="/run/netns/$net" "$@"; }
+on() { # guest, command
+    local words=("${@:2}")
+    outside timeout --foreground "$deadline" ssh -F "$work/ssh_config" "$(address_of "$1")" "${words[*]@Q}"
+}
+put() { # guest, file: writes the standard input to it
+    on "$1" dd of="$2" bs=1M status=none
+}
+disconnect() { # guest: closes the shared ssh connection, which would not notice a reset
+    ssh -F "$work/ssh_config" -O exit "$(address_of "$1")" 2>/dev/null || true
+}
+
+# The kernel needs the C library of its own release, so it runs in a chroot. It has its own PID namespace,
+# so that all its processes end with it, and its own session, because it signals its process group.
+power_on() { # guest
+    disconnect "$1"
+    # shellcheck disable=SC2016,SC2086 # the inner shell expands; one word for each kernel argument
+    nsenter --net="/run/netns/$net" setsid unshare --mount --pid --fork --kill-child sh -ec '
+        mount --rbind /dev "$1/dev"
+        mount -t proc proc "$1/proc"
+        mount -t tmpfs tmpfs "$1/tmp"
+        mount --bind "$0" "$1/mnt"
+        TMPDIR=/tmp HOME=/tmp chroot "$@"' "$work" "$image/tree" \
+        linux.uml mem="$guest_memory" ubd0="/mnt/$1.img" root=/dev/ubda rw con=null con0=null,fd:1 \
+        "vec0:transport=tap,ifname=$1,mac=02:00:00:00:00:0${1#node}" systemd.hostname="$1" \
+        $guest_kernel_arguments </dev/null > >(cat >>"$work/$1.console") 2>&1 &
+    echo $! >"$work/$1.pid"
+    disown
+}
+processes_of() { pgrep --ns "$(pgrep -P "$(<"$work/$1.pid")")" --nslist pid 2>/dev/null; }
+is_off() { ! grep -qsF "$work" "/proc/$(<"$work/$1.pid")/cmdline"; }
+power_off() { # guest: its page cache is lost
+    is_off "$1" || pkill -KILL -P "$(<"$work/$1.pid")"
+    await is_off "$1"
+    disconnect "$1"
+}
+await_boot() { # guest
+    await on "$1" true
+    logged "$1.log" on "$1" systemctl start multi-user.target
+}
+
+make_network() {
+    ip netns add "$net"
+    ip -n "$net" link set lo up
+    ip -n "$net" link add br0 address 02:00:00:00:00:fe up type bridge
+    ip -n "$net" addr add 10.1.0.254/24 dev br0
+    cat >"$work/ssh_config" <<END
+User root
+IdentityFile "$image/ssh-key"
+IdentitiesOnly yes
+BatchMode yes
+StrictHostKeyChecking no
+UserKnownHostsFile /dev/null
+KexAlgorithms curve25519-sha256
+LogLevel ERROR
+ConnectTimeout 60
+ControlMaster auto
+ControlPath $sockets/%h
+ControlPersist yes
+END
+}
+install_safekit() { # guest, package
+    put "$1" /root/safekit.deb <"$2"
+    logged "$1.log" on "$1" apt-get install -y /root/safekit.deb
+    on "$1" systemctl is-active --quiet safeadmin || fail "safeadmin does not run on $1"
+}
+boot_guests() { # release, guests
+    local guest
+    image=$("$vms/build-image" "$1" "$guest_packages" "$guest_hook")
+    mkdir -p "$work" "$sockets"
+    trap remove_guests EXIT
+    make_network
+    for guest in "${@:2}"; do
+        cp --sparse=always "$image/disk.img" "$work/$guest.img"
+        ip -n "$net" tuntap add "$guest" mode tap
+        ip -n "$net" link set "$guest" master br0 up
+        power_on "$guest"
+        guests+=("$guest")
+    done
+    for guest in "${guests[@]}"; do await_boot "$guest"; done
+    step "Debian $(on "$2" cat /etc/debian_version), kernel $(on "$2" uname -r); the logs are in $work"
+}
+start_guests() { # release, package, guests
+    local guest job jobs=()
+    boot_guests "$1" "${@:3}"
+    for guest in "${guests[@]}"; do
+        install_safekit "$guest" "$2" &
+        jobs+=($!)
+    done
+    for job in "${jobs[@]}"; do wait "$job"; done
+}
+remove_guests() {
+    local code=$? guest deadline=60
+    set +e
+    for guest in "${guests[@]}"; do
+        if is_off "$guest"; then continue; fi
+        if [ $code != 0 ]; then on "$guest" safekit status; fi
+        on "$guest" journalctl --merge --no-pager >"$work/$guest.journal"
+    done </dev/null
+    ip netns pids "$net" | xargs -r kill -KILL 2>/dev/null
+    ip netns del "$net"
+    rm -rf "$sockets" "$work"/*.img
+}
