@@ -44,12 +44,20 @@ disconnect() { # guest: closes the shared ssh connection, which would not notice
     ssh -F "$work/ssh_config" -O exit "$(address_of "$1")" 2>/dev/null || true
 }
 
+# Each system call of a guest switches between two processes of the host, which is much faster on one CPU.
+cpu_of() { # guest
+    local cpus
+    mapfile -t cpus < <(awk '/^Cpus_allowed_list/ { print $2 }' /proc/self/status | tr , '\n' |
+        while IFS=- read -r first last; do seq "$first" "${last:-$first}"; done)
+    echo "${cpus[($$ + ${1#node}) % ${#cpus[@]}]}"
+}
 # The kernel needs the C library of its own release, so it runs in a chroot. It has its own PID namespace,
 # so that all its processes end with it, and its own session, because it signals its process group.
 power_on() { # guest
     disconnect "$1"
     # shellcheck disable=SC2016,SC2086 # the inner shell expands; one word for each kernel argument
-    nsenter --net="/run/netns/$net" setsid unshare --mount --pid --fork --kill-child sh -ec '
+    nsenter --net="/run/netns/$net" setsid taskset -c "$(cpu_of "$1")" \
+        unshare --mount --pid --fork --kill-child sh -ec '
         mount --rbind /dev "$1/dev"
         mount -t proc proc "$1/proc"
         mount -t tmpfs tmpfs "$1/tmp"
@@ -61,18 +69,27 @@ power_on() { # guest
     echo $! >"$work/$1.pid"
     disown
 }
-processes_of() { pgrep --ns "$(pgrep -P "$(<"$work/$1.pid")")" --nslist pid 2>/dev/null; }
+init_of() { pgrep -P "$(<"$work/$1.pid")" -x sh; } # Process 1 of the namespace.
+kernel_of() { pgrep -P "$(init_of "$1")" --oldest; }
+pause() { kill -STOP "$(kernel_of "$1")"; }
+resume() { kill -CONT "$(kernel_of "$1")"; }
 is_off() { ! grep -qsF "$work" "/proc/$(<"$work/$1.pid")/cmdline"; }
+cut_power() { is_off "$1" || kill -KILL "$(init_of "$1")"; }
 power_off() { # guest: its page cache is lost
-    is_off "$1" || pkill -KILL -P "$(<"$work/$1.pid")"
+    cut_power "$1"
     await is_off "$1"
     disconnect "$1"
 }
+count_on_console() { grep -ac "$2" "$work/$1.console" || true; } # guest, pattern
+boots_of() { count_on_console "$1" "Linux version"; }
+has_booted_since() { [ "$(boots_of "$1")" -gt "$2" ]; } # guest, an earlier result of boots_of
 await_boot() { # guest
     await on "$1" true
     logged "$1.log" on "$1" systemctl start multi-user.target
 }
 
+unplug() { ip -n "$net" link set "$1" nomaster; } # The guest keeps its carrier, as when a switch fails.
+plug_in() { ip -n "$net" link set "$1" master br0 up; }
 make_network() {
     ip netns add "$net"
     ip -n "$net" link set lo up
@@ -107,7 +124,7 @@ boot_guests() { # release, guests
     for guest in "${@:2}"; do
         cp --sparse=always "$image/disk.img" "$work/$guest.img"
         ip -n "$net" tuntap add "$guest" mode tap
-        ip -n "$net" link set "$guest" master br0 up
+        plug_in "$guest"
         power_on "$guest"
         guests+=("$guest")
     done
