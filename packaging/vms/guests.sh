@@ -63,7 +63,7 @@ power_on() { # guest
         mount -t tmpfs tmpfs "$1/tmp"
         mount --bind "$0" "$1/mnt"
         TMPDIR=/tmp HOME=/tmp chroot "$@"' "$work" "$image/tree" \
-        linux.uml mem="$guest_memory" ubd0="/mnt/$1.img" root=/dev/ubda rw con=null con0=null,fd:1 \
+        /mnt/start-kernel mem="$guest_memory" ubd0="/mnt/$1.img" root=/dev/ubda rw con=null con0=null,fd:1 \
         "vec0:transport=tap,ifname=$1,mac=02:00:00:00:00:0${1#node}" systemd.hostname="$1" \
         $guest_kernel_arguments </dev/null > >(cat >>"$work/$1.console") 2>&1 &
     echo $! >"$work/$1.pid"
@@ -120,6 +120,7 @@ boot_guests() { # release, guests
     image=$("$vms/build-image" "$1" "$guest_packages" "$guest_hook")
     mkdir -p "$work" "$sockets"
     trap remove_guests EXIT
+    cp "$vms/start-kernel" "$work"
     make_network
     for guest in "${@:2}"; do
         cp --sparse=always "$image/disk.img" "$work/$guest.img"
