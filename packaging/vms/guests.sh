@@ -125,6 +125,7 @@ boot_guests() { # release, guests
     for guest in "${@:2}"; do
         cp --sparse=always "$image/disk.img" "$work/$guest.img"
         ip -n "$net" tuntap add "$guest" mode tap
+        ip -n "$net" link set "$guest" gso_max_segs 1 # The guest drops frames that are larger than its MTU.
         plug_in "$guest"
         power_on "$guest"
         guests+=("$guest")
