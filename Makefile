@@ -25,7 +25,7 @@ checkout = rm -rf target/before && git clone -q . target/before && git -C target
 # Java compiles for speed here, as it does in use.
 LONG_LAB := mvn -B -pl lab test -Pacceptance -Dlab.java.options=
 
-.PHONY: help test test-all prepare-demo prepare-test prepare-packages unit check formatted lint format sim dist packages check-packages test-packages test-month try-packages lab stories screenshot compatibility mixed-versions demo bench soak days classes clean
+.PHONY: help test test-all prepare-demo prepare-test prepare-packages unit check formatted lint format sim dist packages check-packages test-packages test-month test-vms try-packages lab stories screenshot compatibility mixed-versions demo bench soak days classes clean
 
 help:
 	@echo "make test     unit tests, the main acceptance tests and the main stories, then the time of each class"
@@ -39,6 +39,7 @@ help:
 	@echo "make check-packages  compares them, lintian, systemd-analyze, starts safeadmin from the .rpm"
 	@echo "make test-packages  check-packages, a short pass of try-packages, and services under systemd"
 	@echo "make test-month  an administrator's first month with Debian's applications on two hosts with systemd"
+	@echo "make test-vms  PostgreSQL through power-offs and other faults on guests with their own kernel: RELEASES='12 13', SCENARIOS=fencing, VMS_POWER_OFFS=10, DEB=file"
 	@echo "make try-packages  installs, upgrades and removes them on two hosts with systemd"
 	@echo "make lab      acceptance tests on lab hosts: TEST=MirrorTest for one class, SEED and ACTS for AdministratorTest"
 	@echo "make stories  the console in Chromium against lab hosts: STORY=file for one"
@@ -105,6 +106,11 @@ test-month: packages
 	packaging/prepare try-packages
 	packaging/trial/healthcheck target/packages/*.deb
 	packaging/trial/month target/packages/*.deb
+
+test-vms: $(if $(DEB),,packages)
+	packaging/prepare vms
+	for release in $(or $(RELEASES),12 13); do \
+	    packaging/vms/run $(or $(DEB),target/packages/*.deb) $$release $(SCENARIOS) || exit; done
 
 # A second build must give the same bytes. Then it builds the commit BEFORE, and upgrades from it.
 try-packages: packages

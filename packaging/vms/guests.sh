@@ -26,7 +26,7 @@ logged() { # file, command: its output is shown only when it fails
 await() { # command that succeeds in the end
     local end=$((SECONDS + deadline))
     until "$@" >"$work/await.log" 2>&1; do
-        if [ $SECONDS -gt $end ]; then fail "not within $deadline s: $*"$'\n'"$(cat "$work/await.log")"; fi
+        if [ $SECONDS -ge $end ]; then fail "not within $deadline s: $*"$'\n'"$(cat "$work/await.log")"; fi
         sleep 1
     done
 }

@@ -1,0 +1,18 @@
+# shellcheck shell=bash disable=SC2154 # sourced by ../run
+# A query exhausts the memory of the primary. The OOM killer must choose PostgreSQL and spare SafeKit.
+safekit_processes() { on "$1" pgrep -f 'safekit\.node\.(admin|module)\.Main'; }
+oom_victims() { on "$1" dmesg | sed -n 's/.*Out of memory: Killed process [0-9]* (\([^)]*\)).*/\1/p' | sort -u; }
+
+starved=$primary
+processes=$(safekit_processes "$starved")
+[ "$(wc -l <<<"$processes")" = 2 ] || fail "expected safeadmin and one module process, not: $processes"
+if sql "$(address_of "$starved")" -c "set work_mem = '100GB'; set jit = off; set statement_timeout = '${deadline}s'" \
+    -c "select count(distinct repeat('x', 100000) || n) from generate_series(1, 100000) n" 2>>"$work/client.log"; then
+    fail "the query did not exhaust the memory"
+fi
+[ "$(oom_victims "$starved")" = postgres ] || fail "the OOM killer chose: $(oom_victims "$starved")"
+await has_acknowledged $(($(acknowledged) + 20))
+# The kernel can thrash for longer than the arbiter's timeout before it kills, so a failover is correct too.
+if has_vip "$secondary" >/dev/null; then exchange_roles; fi
+await_pair
+[ "$(safekit_processes "$starved")" = "$processes" ] || fail "a process of SafeKit was restarted"
