@@ -34,6 +34,7 @@ public final class HealthWatch {
     private @Nullable String ownNode;
     private String directories = "";
     private boolean complete = true;
+    private boolean slowNode;
 
     /** Whether the application runs and another node of the module is reachable. */
     private boolean inService;
@@ -66,7 +67,9 @@ public final class HealthWatch {
         }
         inService &= observation.states().size() > 1;
         Duration usual = complete ? INTERVAL : INTERVAL_IF_INCOMPLETE;
-        Duration interval = problems().isEmpty() ? usual : INTERVAL_WITH_PROBLEMS;
+        // Repeating a check at once would add to the load that made it time out.
+        boolean urgent = slowNode ? !errors.isEmpty() : !problems().isEmpty();
+        Duration interval = urgent ? INTERVAL_WITH_PROBLEMS : usual;
         boolean due = !inputs.equals(lastInputs) || now.minus(lastCheck).compareTo(interval) >= 0;
         lastInputs = inputs;
         return due;
@@ -88,6 +91,7 @@ public final class HealthWatch {
         failure = "";
         failedRequest = health.failedRequest().orElse("");
         errors = health.openErrors(errors);
+        slowNode = health.hasSlowNode();
         verified |= inService && !health.isInconclusive();
         complete =
                 !health.isInconclusive() && health.nodes().stream().allMatch(NodeFacts::answered);
@@ -97,6 +101,7 @@ public final class HealthWatch {
     public void failed(String reason, Duration now) {
         lastCheck = now;
         failure = reason;
+        slowNode = false;
     }
 
     /** The number of errors that are open after the last check. */

@@ -86,12 +86,14 @@ public record ModuleHealth(String module, List<NodeFacts> nodes, List<CheckResul
                     return true;
                 }
             }
-            for (Fact.Gap gap : node.all(Fact.Gap.class)) {
-                if (NEEDED_FOR_COMPARISON.contains(gap.topic()) && gap.timedOut()) {
-                    return true;
-                }
-            }
         }
-        return !OwnerChecks.rolesAreKnown(nodes);
+        return hasSlowNode() || !OwnerChecks.rolesAreKnown(nodes);
+    }
+
+    /** Whether a node answered, but could not collect the facts for the comparison in time. */
+    boolean hasSlowNode() {
+        return nodes.stream()
+                .flatMap(node -> node.all(Fact.Gap.class).stream())
+                .anyMatch(gap -> NEEDED_FOR_COMPARISON.contains(gap.topic()) && gap.timedOut());
     }
 }

@@ -70,6 +70,16 @@ class HealthWatchTest {
     }
 
     @Test
+    void a_first_check_that_timed_out_on_a_slow_node_is_not_repeated_at_once() {
+        var late = new Fact.Gap(Fact.Topic.SERVICES, "late", true);
+        assertThat(isDue(0, PRIM, SECOND)).isTrue();
+        watch.finished(compare(primary(), secondary(late)), ofSeconds(0));
+        assertThat(problems()).containsExactly(PENDING);
+        assertThat(isDue(19, PRIM, SECOND)).isFalse();
+        assertThat(isDue(20, PRIM, SECOND)).isTrue();
+    }
+
+    @Test
     void an_error_stays_open_until_a_check_shows_that_it_is_fixed() {
         assertThat(isDue(0, PRIM, SECOND)).isTrue();
         watch.finished(pairWithUids(102, 101), ofSeconds(0));
