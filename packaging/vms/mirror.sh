@@ -47,8 +47,9 @@ invitation_of() { # guest
 }
 create_mirror() {
     step "creating the mirror"
-    logged safekit.log on node1 safekit init -m db --node 10.1.0.2 --code "$(invitation_of node2)" --ip "$vip" \
-        --directory /var/lib/postgresql --services postgresql --commit sync --source node1 --yes
+    on node2 find /srv/postgresql -mindepth 1 -delete
+    logged safekit.log on node1 safekit init postgresql.safe -m db --node 10.1.0.2 --code "$(invitation_of node2)" \
+        --ip "$vip" --directory /srv/postgresql --source node1 --yes
     logged safekit.log on node1 safekit cluster join 10.1.0.3 "$(invitation_of node3)"
     on node1 sed -i 's/polltimer="[^"]*"/polltimer="30s"/' "$module/conf/userconfig.xml"
     configure_heart "$arbiter"

@@ -5,16 +5,19 @@ victims=(primary both primary secondary primary)
 for ((round = 0; round < ${VMS_POWER_OFFS:-10}; round++)); do
     victim=${victims[round % ${#victims[@]}]}
     await lock_is_free
-    await has_acknowledged $(($(acknowledged) + 10 + RANDOM % 40))
+    await has_acknowledged $(($(acknowledged) + 1 + RANDOM % 10))
     step "  power-off $((round + 1)): $victim"
     case $victim in
     primary)
         power_off "$primary"
+        await reaches_state "$secondary" 'ALONE (Transient|Ready)'
+        power_on "$primary"
         await_failover
         ;;
     secondary)
         power_off "$secondary"
         await reaches_state "$primary" 'ALONE Ready'
+        power_on "$secondary"
         check_commits
         ;;
     both)
@@ -22,9 +25,9 @@ for ((round = 0; round < ${VMS_POWER_OFFS:-10}; round++)); do
         power_off "$secondary"
         power_off "$primary"
         power_on "$primary"
+        power_on "$secondary"
         ;;
     esac
-    power_on "$secondary"
     await_pair
     check_commits
 done

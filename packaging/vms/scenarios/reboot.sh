@@ -8,5 +8,5 @@ await has_booted_since "$secondary" "$boots"
 await_pair
 on "$secondary" journalctl -q -b -1 SAFEKIT_MODULE=db 'SAFEKIT_STATE=STOP NotReady' | grep 'Local state' >/dev/null ||
     fail "the module did not stop before the reboot"
-on "$secondary" sh -c 'tail -n 1 /var/log/postgresql/*.log' | grep -q 'database system is shut down' ||
+on "$secondary" tail -n 1 /var/safekit/modules/db/postgresql.log | grep -q 'database system is shut down' ||
     fail "PostgreSQL did not shut down cleanly"
