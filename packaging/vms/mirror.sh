@@ -52,9 +52,11 @@ create_mirror() {
         --ip "$vip" --directory /srv/postgresql --source node1 --yes
     logged safekit.log on node1 safekit cluster join 10.1.0.3 "$(invitation_of node3)"
     on node1 sed -i 's/polltimer="[^"]*"/polltimer="30s"/' "$module/conf/userconfig.xml"
-    configure_heart "$arbiter"
+    configure_heart ''
     logged safekit.log on node1 safekit prim -m db
+    await reaches_state node1 'ALONE Ready'
     logged safekit.log on node2 safekit second -m db
     await_pair
+    configure_heart "$arbiter" # Not earlier: prim would then give up unless node2 starts in time.
     await is_protected
 }

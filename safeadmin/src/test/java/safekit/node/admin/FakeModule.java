@@ -26,6 +26,7 @@ import safekit.node.store.ExitCode;
 public final class FakeModule {
     private static final CountDownLatch HUNG = new CountDownLatch(1);
     private static volatile boolean hangs;
+    private static volatile boolean loopIsStuck;
     private static volatile boolean mumbles;
     private static volatile boolean ends;
     private static volatile boolean lingers;
@@ -83,6 +84,10 @@ public final class FakeModule {
         }
         switch (words.getFirst()) {
             case "pulse" -> {
+                if (loopIsStuck) {
+                    answer.error("Error: the module does not answer");
+                    return 1;
+                }
                 String state = inTransition ? "ALONE Transient" : "ALONE Ready";
                 answer.line(
                         mumbles
@@ -110,6 +115,7 @@ public final class FakeModule {
                 }
                 ends |= words.get(2).equals("end");
                 hangs = words.get(2).equals("hang");
+                loopIsStuck = words.get(2).equals("stuck");
                 mumbles = words.get(2).equals("mumble");
                 inTransition = words.get(2).equals("transition");
                 lingers = inTransition || words.get(2).equals("linger");

@@ -263,6 +263,18 @@ class SupervisionTest {
         assertThat(node.events).containsExactly("end", "cut off", "clean", "begin", "end");
     }
 
+    /** A process reports that after 30 s, which is less than half of a long heartbeat timeout. */
+    @Test
+    void a_module_that_reports_a_stuck_event_loop_has_no_state_and_is_killed() throws IOException {
+        start();
+        TestNode.ok(node.run("set", "module=mirror", "resource=a.b", "value=stuck"));
+        assertThat(node.run("state", "module=mirror", "quiet=on").err())
+                .startsWith("Error: the process of the module mirror does not answer");
+        TestNode.await("restart", () -> node.events.size() == 5);
+        TestNode.await("state", () -> node.isState("ALONE Ready"));
+        assertThat(node.events).containsExactly("end", "cut off", "clean", "begin", "end");
+    }
+
     /** A module does that after too many restarts. Killing it must not make it start again. */
     @Test
     void a_module_that_stops_by_itself_and_hangs_stays_stopped() throws IOException {

@@ -105,9 +105,11 @@ final class LifeCheck implements AutoCloseable {
             var words = new ArrayList<>(List.of("pulse"));
             words.addAll(sight.words(name));
             var answer = new StringBuilder();
-            connection.ask(
-                    Request.of("safeadmin", words.toArray(String[]::new)),
-                    output -> answer.append(output.text()));
+            Request request = Request.of("safeadmin", words.toArray(String[]::new));
+            if (connection.ask(request, output -> answer.append(output.text())) != 0) {
+                // No sign of life: another thread reports that the module's event loop is stuck.
+                throw new IOException(answer.toString().strip());
+            }
             answeredAt = System.nanoTime();
             answered = true;
             String first = answer.toString().lines().findFirst().orElse("");

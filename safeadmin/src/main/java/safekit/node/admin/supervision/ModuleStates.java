@@ -51,15 +51,15 @@ public final class ModuleStates {
      */
     public @Nullable SignOfLife pulse(String module) throws IOException {
         StringBuilder text = new StringBuilder();
+        Request request = Request.of("safeadmin", "pulse");
+        int code;
         try {
-            supervisor
-                    .questions()
-                    .ask(
-                            module,
-                            Request.of("safeadmin", "pulse"),
-                            output -> text.append(output.text()));
+            code = supervisor.questions().ask(module, request, out -> text.append(out.text()));
         } catch (IOException notYet) {
             return null;
+        }
+        if (code != 0) {
+            throw new IOException("the process of the module " + module + " does not answer");
         }
         String[] words = text.toString().lines().findFirst().orElse("").split(" ", -1);
         if (words.length < 3) {
