@@ -1,15 +1,16 @@
 # One entry for everything; each target can be run alone. Needs root for what mounts or makes namespaces.
 MVN := mvn -B -q
-JDK25 := $(shell ls -d /usr/lib/jvm/*25* 2>/dev/null | head -n 1)
+# Expanded at each use, because packaging/prepare may install the JDK during this run.
+JDK25 = $(shell ls -d /usr/lib/jvm/*25* 2>/dev/null | head -n 1)
 # Two parts at once, and three test classes of each: most of them wait for something.
-SIDE_BY_SIDE := JAVA_HOME=$(JDK25) mvn -B -T2 -Dtest.processes=3
+SIDE_BY_SIDE = JAVA_HOME=$(JDK25) mvn -B -T2 -Dtest.processes=3
 # What `make test` leaves to `make test-all`: tests with the tag "slow", and most rounds of random tests.
 FEWER_ROUNDS := -Dsim.seeds=500 -Dsim.farm.seeds=50 -Dfuzz.rules=5000 -Dfuzz.documents=2000 -Dfsx.operations=4000
 UNIT_QUICK := -DexcludedGroups=lab,slow $(FEWER_ROUNDS)
 LAB_QUICK := -DexcludedGroups=slow
-SIM := $(JDK25)/bin/java -XX:+UseSerialGC -cp core/target/classes:sim/target/classes safekit.sim.Main
+SIM = $(JDK25)/bin/java -XX:+UseSerialGC -cp core/target/classes:sim/target/classes safekit.sim.Main
 
-BENCH := $(JDK25)/bin/java --enable-native-access=safekit.lab -p lab/target/classes:bench/target/classes \
+BENCH = $(JDK25)/bin/java --enable-native-access=safekit.lab -p lab/target/classes:bench/target/classes \
     $(if $(BEFORE),-Dsafekit.before=target/before/target/safekit) -m safekit.bench/safekit.bench.run.Main
 NPM_RUN := packaging/npm-run
 # packaging/prepare puts Node.js there if the machine has no suitable version.
