@@ -38,6 +38,7 @@ help:
 	@echo "make dist     builds target/safekit, a relocatable installation"
 	@echo "make packages builds a .deb and an .rpm in target/packages"
 	@echo "make check-packages  compares them, lintian, systemd-analyze, starts safeadmin from the .rpm"
+	@echo "make test-rpm  rpm installs, upgrades and removes the .rpm on two hosts with systemd"
 	@echo "make test-packages  check-packages, a short pass of try-packages, and services under systemd"
 	@echo "make test-month  an administrator's first month with Debian's applications on two hosts with systemd"
 	@echo "make try-packages  installs, upgrades and removes them on two hosts with systemd"
@@ -101,6 +102,11 @@ test-packages: check-packages
 	packaging/prepare try-packages
 	packaging/try-packages target/packages/*.deb
 	packaging/trial/services target/packages/*.deb
+
+.PHONY: test-rpm
+test-rpm: packages
+	packaging/prepare try-packages
+	packaging/trial/rpm target/packages/*.rpm
 
 test-month: packages
 	packaging/prepare try-packages

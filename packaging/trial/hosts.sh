@@ -106,7 +106,7 @@ outside() { # command: runs on a client machine
 # The applications are installed and enabled. The packages stay in apt's cache, for reinstalling.
 root_file_system() {
     local more=systemd,systemd-sysv,dbus,iproute2,nftables,procps,attr,curl
-    more+=,postgresql,mariadb-server,redis-server,apache2,nginx
+    more+=,postgresql,mariadb-server,redis-server,apache2,nginx,rpm
     if grep -qsx "$more" "$image/complete"; then return; fi
     rm -rf "$image"
     logged debootstrap.log debootstrap --variant=minbase --include=$more bookworm "$image"
