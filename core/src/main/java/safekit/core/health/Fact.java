@@ -119,6 +119,7 @@ public sealed interface Fact {
         SERVICES,
         PACKAGES,
         CONFIGURATION,
+        SELINUX,
         NETWORK
     }
 

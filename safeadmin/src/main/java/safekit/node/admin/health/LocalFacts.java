@@ -109,6 +109,15 @@ public final class LocalFacts {
         topics.put(Topic.OWNERS, () -> eachDirectory(config, OwnerSample::of));
         topics.put(Topic.SERVICES, services::units);
         topics.put(Topic.PACKAGES, services::packages);
+        if (full && SelinuxFacts.areAvailable()) {
+            topics.put(
+                    Topic.SELINUX,
+                    () ->
+                            SelinuxFacts.of(
+                                    module.name(),
+                                    ModuleNodes.of(applied, module, config),
+                                    config));
+        }
         if (full) {
             topics.put(Topic.CONFIGURATION, services::configuration);
             topics.put(Topic.NETWORK, () -> network(applied, module, config, state));
