@@ -26,7 +26,7 @@ logged() { # file, command: its output is shown only when it fails
 await() { # command that succeeds in the end
     local end=$((SECONDS + deadline))
     until "$@" >"$work/await.log" 2>&1; do
-        if [ $SECONDS -gt $end ]; then fail "not within $deadline s: $*"$'\n'"$(cat "$work/await.log")"; fi
+        if [ $SECONDS -ge $end ]; then fail "not within $deadline s: $*"$'\n'"$(cat "$work/await.log")"; fi
         sleep 1
     done
 }
@@ -125,6 +125,7 @@ boot_guests() { # release, guests
     for guest in "${@:2}"; do
         cp --sparse=always "$image/disk.img" "$work/$guest.img"
         ip -n "$net" tuntap add "$guest" mode tap
+        ip -n "$net" link set "$guest" gso_max_segs 1 # The guest drops frames that are larger than its MTU.
         plug_in "$guest"
         power_on "$guest"
         guests+=("$guest")
