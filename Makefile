@@ -1,15 +1,16 @@
 # One entry for everything; each target can be run alone. Needs root for what mounts or makes namespaces.
 MVN := mvn -B -q
-JDK25 := $(shell ls -d /usr/lib/jvm/*25* 2>/dev/null | head -n 1)
+# Expanded at each use, because packaging/prepare may install the JDK during this run.
+JDK25 = $(shell ls -d /usr/lib/jvm/*25* 2>/dev/null | head -n 1)
 # Two parts at once, and three test classes of each: most of them wait for something.
-SIDE_BY_SIDE := JAVA_HOME=$(JDK25) mvn -B -T2 -Dtest.processes=3
+SIDE_BY_SIDE = JAVA_HOME=$(JDK25) mvn -B -T2 -Dtest.processes=3
 # What `make test` leaves to `make test-all`: tests with the tag "slow", and most rounds of random tests.
 FEWER_ROUNDS := -Dsim.seeds=500 -Dsim.farm.seeds=50 -Dfuzz.rules=5000 -Dfuzz.documents=2000 -Dfsx.operations=4000
 UNIT_QUICK := -DexcludedGroups=lab,slow $(FEWER_ROUNDS)
 LAB_QUICK := -DexcludedGroups=slow
-SIM := $(JDK25)/bin/java -XX:+UseSerialGC -cp core/target/classes:sim/target/classes safekit.sim.Main
+SIM = $(JDK25)/bin/java -XX:+UseSerialGC -cp core/target/classes:sim/target/classes safekit.sim.Main
 
-BENCH := $(JDK25)/bin/java --enable-native-access=safekit.lab -p lab/target/classes:bench/target/classes \
+BENCH = $(JDK25)/bin/java --enable-native-access=safekit.lab -p lab/target/classes:bench/target/classes \
     $(if $(BEFORE),-Dsafekit.before=target/before/target/safekit) -m safekit.bench/safekit.bench.run.Main
 NPM_RUN := packaging/npm-run
 # packaging/prepare puts Node.js there if the machine has no suitable version.
@@ -25,7 +26,7 @@ checkout = rm -rf target/before && git clone -q . target/before && git -C target
 # Java compiles for speed here, as it does in use.
 LONG_LAB := mvn -B -pl lab test -Pacceptance -Dlab.java.options=
 
-.PHONY: help test test-all prepare-demo prepare-test prepare-packages unit check formatted lint format sim dist packages check-packages test-packages test-month test-vms try-packages lab stories screenshot compatibility mixed-versions demo bench soak endurance days classes clean
+.PHONY: help test test-all prepare-demo prepare-test prepare-packages unit check formatted lint format sim dist packages check-packages test-packages test-rpm test-month test-vms test-selinux try-packages lab stories screenshot compatibility mixed-versions demo bench soak endurance days classes clean
 
 help:
 	@echo "make test     unit tests, the main acceptance tests and the main stories, then the time of each class"
@@ -37,6 +38,8 @@ help:
 	@echo "make dist     builds target/safekit, a relocatable installation"
 	@echo "make packages builds a .deb and an .rpm in target/packages"
 	@echo "make check-packages  compares them, lintian, systemd-analyze, starts safeadmin from the .rpm"
+	@echo "make test-selinux  a failover on two guests with SELinux enforcing: RELEASES and DEB as for test-vms"
+	@echo "make test-rpm  rpm installs, upgrades and removes the .rpm on two hosts with systemd"
 	@echo "make test-packages  check-packages, a short pass of try-packages, and services under systemd"
 	@echo "make test-month  an administrator's first month with Debian's applications on two hosts with systemd"
 	@echo "make test-vms  PostgreSQL through power-offs and other faults on guests with their own kernel: RELEASES='12 13', SCENARIOS=fencing, VMS_POWER_OFFS=10, DEB=file"
@@ -103,6 +106,10 @@ test-packages: check-packages
 	packaging/try-packages target/packages/*.deb
 	packaging/trial/services target/packages/*.deb
 
+test-rpm: packages
+	packaging/prepare try-packages
+	packaging/trial/rpm target/packages/*.rpm
+
 test-month: packages
 	packaging/prepare try-packages
 	packaging/trial/healthcheck target/packages/*.deb
@@ -112,6 +119,11 @@ test-vms: $(if $(DEB),,packages)
 	packaging/prepare vms
 	for release in $(or $(RELEASES),12 13); do \
 	    packaging/vms/run $(or $(DEB),target/packages/*.deb) $$release $(SCENARIOS) || exit; done
+
+test-selinux: $(if $(DEB),,packages)
+	packaging/prepare vms
+	for release in $(or $(RELEASES),12 13); do \
+	    packaging/vms/selinux $(or $(DEB),target/packages/*.deb) $$release || exit; done
 
 # A second build must give the same bytes. Then it builds the commit BEFORE, and upgrades from it.
 try-packages: packages
