@@ -43,6 +43,10 @@ public final class Main {
     private static final int USAGE = 2;
     private static final int BROKEN = 70;
     private static final long LAST_WORDS_MILLIS = 500;
+
+    /** The command that started the module reads this line, and a new log must be created first. */
+    private static final long START_ERROR_MILLIS = 10_000;
+
     private static final long LAST_EVENTS_AFTER_BUG_MILLIS = 50;
 
     private Main() {}
@@ -129,7 +133,7 @@ public final class Main {
                             () -> begin(arguments, journal));
         } catch (IOException e) {
             errors.println("Error: " + e.getMessage());
-            journal.lastWords(String.valueOf(e.getMessage()), LAST_WORDS_MILLIS);
+            journal.lastWords(String.valueOf(e.getMessage()), START_ERROR_MILLIS);
             return BAD_CONFIGURATION;
         }
         if (module == null) {
