@@ -270,6 +270,7 @@ class HealthCheckTest {
         List<Fact> facts =
                 primary(
                                 new Fact.Reported(ProblemCode.DEGRADED.here().in("db")),
+                                new Fact.Risk(ProblemCode.NOT_STARTED_AT_BOOT.here()),
                                 new Fact.StartObstacle("tab\tline\n\r%09"),
                                 volume("ext4", 1, 2),
                                 new Fact.Unmounted("/a/b", "/a"),

@@ -49,7 +49,7 @@ record AccessTable(ApiContract contract, String module, String ownAddress) {
                                         endpoint.method(),
                                         target(endpoint),
                                         WebClient.JSON,
-                                        body(endpoint));
+                                        body(endpoint, caller));
                 var faults = new ArrayList<>(contract.violations(endpoint, response));
                 if (!isExpected(endpoint, caller, response)) {
                     faults.add(response.status() + " " + response.body());
@@ -110,15 +110,16 @@ record AccessTable(ApiContract contract, String module, String ownAddress) {
                 && !RUN_HERE.contains(endpoint.operation());
     }
 
-    private byte[] body(Endpoint endpoint) {
+    private byte[] body(Endpoint endpoint, Caller caller) {
         JsonNode json = json(endpoint);
         if (json.isMissingNode()) {
             return new byte[0];
         }
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         json.path("example").properties().forEach(each -> body.set(each.getKey(), each.getValue()));
-        // A wrong current password would count as a failed login.
-        body.remove("current");
+        if (caller.role() != null) {
+            body.remove("current"); // A wrong password would count as a failed login.
+        }
         Map.of("module", ABSENT, "name", ABSENT, "address", ownAddress)
                 .forEach(
                         (name, value) -> {

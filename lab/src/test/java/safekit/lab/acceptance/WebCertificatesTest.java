@@ -60,9 +60,17 @@ class WebCertificatesTest {
             assertThat(ca(node2)).doesNotContain(first);
             awaitCertificate(node1, ca(node2));
 
+            // Unlike openssl req, keytool can make a certificate that is near the end of its life.
             node1.sh(
-                            "cd safekit/web/conf && openssl req -x509 -nodes -newkey rsa:2048 -days 9"
-                                    + " -subj /CN=own -keyout server.key -out server.crt")
+"""
+cd safekit/web/conf &&
+%s/bin/keytool -genkeypair -keyalg RSA -dname CN=own -startdate -81d \
+    -validity 90 -keystore own.p12 -storepass secret &&
+openssl pkcs12 -in own.p12 -passin pass:secret -nodes -out own.pem &&
+openssl pkey -in own.pem -out server.key &&
+openssl x509 -in own.pem -out server.crt
+"""
+                                    .formatted(System.getProperty("java.home")))
                     .orThrow();
             Await.until(
                     "status warns about the expiry",
