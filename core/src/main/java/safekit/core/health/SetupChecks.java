@@ -32,6 +32,13 @@ public final class SetupChecks {
         return risks.stream().<Fact>map(Fact.Risk::new).toList();
     }
 
+    /** The risk that a failover goes unnoticed. */
+    public static List<Fact> ofNotifications(boolean enabled) {
+        return enabled
+                ? List.of()
+                : risk(ProblemCode.NOTIFICATIONS_OFF, "safekit help notification");
+    }
+
     /** The risk that no drill has proved the failover of the configuration with this signature. */
     public static List<Fact> ofDrills(
             String module, ModuleConfig config, @Nullable DrillRecord stored, String signature) {

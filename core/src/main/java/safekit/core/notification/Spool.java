@@ -16,6 +16,10 @@ public final class Spool {
     public static final String PROBLEMS = DIRECTORY + "/problems.json";
     public static final String QUEUE = DIRECTORY + "/queue";
     public static final String DELIVERY = "notifications/delivery";
+
+    /** Exists while notifications are enabled. */
+    public static final String ENABLED = "notifications/enabled";
+
     public static final String PID = DELIVERY + "/pid";
     public static final String LOG = "notifications/safenotif.log";
 

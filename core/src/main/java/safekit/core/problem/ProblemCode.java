@@ -166,6 +166,7 @@ public enum ProblemCode {
     NO_PROTECTION(WARNING),
     WITNESS_ONLY(WARNING),
     NOT_STARTED_AT_BOOT(WARNING),
+    NOTIFICATIONS_OFF(WARNING),
     APPLICATION_NOT_MONITORED(WARNING);
 
     /** How a kind of problem relates to others, and to what an administrator has done. */

@@ -88,6 +88,7 @@ class HealthcheckTest extends OnTwoNodes {
                         "[WARN] The MTU on the network private is 1500 on node1 and 1400 on node2.",
                         "[WARN] No arbiter, fencing or witness is configured.",
                         "[WARN] The module does not start at boot on node2.",
+                        "[WARN] Notifications are disabled.",
                         "[OK] The secondary is up to date.",
                         "[OK] The TCP ports are reachable, and all heartbeats arrive.",
                         "[OK] The clocks agree.");

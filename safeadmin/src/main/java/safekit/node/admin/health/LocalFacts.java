@@ -1,6 +1,7 @@
 package safekit.node.admin.health;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -19,6 +20,7 @@ import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.health.Fact;
 import safekit.core.health.Fact.Topic;
 import safekit.core.health.SetupChecks;
+import safekit.core.notification.Spool;
 import safekit.core.status.Condition;
 import safekit.node.admin.drill.DrillStore;
 import safekit.node.admin.install.Modules;
@@ -72,6 +74,8 @@ public final class LocalFacts {
         probe.seriousProblems(module).forEach(problem -> facts.add(new Fact.Reported(problem)));
         if (full) {
             facts.addAll(SetupChecks.of(module, config, probe.survivesReboot(home.module(module))));
+            facts.addAll(
+                    SetupChecks.ofNotifications(Files.exists(home.var().resolve(Spool.ENABLED))));
             facts.addAll(DrillStore.risks(home.module(module), config));
         }
         Optional<Condition> after = condition(module);

@@ -73,7 +73,7 @@ final class SenderService implements AutoCloseable {
 
     /** Exists while notifications are enabled; the systemd unit depends on it. */
     Path enabledFile() {
-        return file("notifications/enabled");
+        return file(Spool.ENABLED);
     }
 
     /** Null while notifications are disabled. Does not block. */
