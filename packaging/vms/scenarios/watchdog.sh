@@ -30,7 +30,10 @@ on "$primary" touch /run/hang
 disconnect "$primary"
 unplug "$primary"
 await_failover
-await has_booted_since "$secondary" "$boots"
+# User-Mode Linux may exit when it is restarted from an interrupt handler.
+was_reset() { is_off "$secondary" || has_booted_since "$secondary" "$boots"; }
+await was_reset
+if is_off "$secondary"; then power_on "$secondary"; fi
 grep -a 'softdog: Initiating system reboot' "$work/$secondary.console" || fail "softdog did not cause the reset"
 plug_in "$secondary"
 await_pair
