@@ -212,9 +212,10 @@ public final class LabHost {
 
     /** Fills the host's disk to the last byte. */
     public void fillDisk() {
+        // A large write can fail as a whole although a smaller one would still fit.
         String script =
-                "fallocate -l $(df --output=avail -B1 . | tail -1) .fill; cat /dev/zero >>.fill"
-                        + " 2>/dev/null; sync .fill";
+                "fallocate -l $(df --output=avail -B1 . | tail -1) .fill; for size in 1M 4k; do"
+                        + " dd if=/dev/zero bs=$size >>.fill 2>/dev/null; sync .fill; done";
         exec("sh", "-c", script).orThrow();
     }
 
