@@ -1,12 +1,15 @@
 package safekit.node.admin.health;
 
 import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.health.Fact;
@@ -17,8 +20,9 @@ import safekit.node.errd.ModuleServices;
 /** Reads the recent SELinux denials from the end of auditd's log. */
 final class SelinuxFacts {
     private static final Duration MAX_AGE = Duration.ofDays(1);
-    private static final List<String> TAIL = List.of("tail", "--bytes=1M");
-    private static final List<String> LABEL = List.of("stat", "--dereference", "--printf=%C");
+    private static final int TAIL_BYTES = 1 << 20;
+    private static final List<String> LABELS =
+            List.of("stat", "--dereference", "--printf=%C %n\\0");
 
     private SelinuxFacts() {}
 
@@ -30,17 +34,25 @@ final class SelinuxFacts {
     static List<Fact> of(String module, List<String> nodes, ModuleConfig config)
             throws IOException {
         List<SelinuxDenial> denials =
-                SelinuxDenial.parse(
-                        Program.output(0, TAIL, List.of(SelinuxChecks.AUDIT_LOG)),
-                        Instant.now().minus(MAX_AGE).getEpochSecond());
+                SelinuxDenial.parse(endOfAuditLog(), Instant.now().minus(MAX_AGE).getEpochSecond());
         var types = new TreeMap<String, String>();
-        for (ReplicatedDirectory each : config.directories()) {
-            String[] label = Program.output(1, LABEL, List.of(each.directory())).split(":", 4);
-            if (label.length > 2) {
-                types.put(each.directory(), label[2]);
-            }
+        List<String> directories =
+                config.directories().stream().map(ReplicatedDirectory::directory).toList();
+        if (!directories.isEmpty() && denials.stream().anyMatch(SelinuxDenial::onFuse)) {
+            Pattern.compile("\\w+:\\w+:(\\w+)\\S* ([^\0]+)")
+                    .matcher(Program.output(1, LABELS, directories))
+                    .results()
+                    .forEach(found -> types.put(found.group(2), found.group(1)));
         }
         return new SelinuxChecks(module, nodes, ModuleServices.managed(config.user()), types)
                 .risks(denials);
+    }
+
+    private static String endOfAuditLog() throws IOException {
+        try (var log = Files.newByteChannel(Path.of(SelinuxChecks.AUDIT_LOG))) {
+            log.position(Math.max(0, log.size() - TAIL_BYTES));
+            return new String(
+                    Channels.newInputStream(log).readNBytes(TAIL_BYTES), StandardCharsets.UTF_8);
+        }
     }
 }
