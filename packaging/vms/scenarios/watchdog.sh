@@ -25,16 +25,14 @@ if on "$secondary" dmesg | grep 'watchdog did not stop'; then fail "the device w
 await lock_is_free
 
 step "  $primary is cut off, and cannot stop PostgreSQL"
-boots=$(boots_of "$primary")
 on "$primary" touch /run/hang
 disconnect "$primary"
 unplug "$primary"
 await_failover
-# User-Mode Linux may exit when it is restarted from an interrupt handler.
-was_reset() { is_off "$secondary" || has_booted_since "$secondary" "$boots"; }
-await was_reset
-if is_off "$secondary"; then power_on "$secondary"; fi
-grep -a 'softdog: Initiating system reboot' "$work/$secondary.console" || fail "softdog did not cause the reset"
+await grep -a 'softdog: Initiating system reboot' "$work/$secondary.console"
+# User-Mode Linux exits or hangs when it restarts from an interrupt handler, so finish the reset for it.
+power_off "$secondary"
+power_on "$secondary"
 plug_in "$secondary"
 await_pair
 if has_booted_since "$primary" "$survivor_boots"; then fail "$primary was reset too"; fi
