@@ -44,7 +44,9 @@ public interface Probe {
         } catch (UnknownHostException unnamed) {
             return Answer.down(phrase("probe.name", String.valueOf(unnamed.getMessage())));
         } catch (IOException failed) {
-            return Answer.down(Text.of(Objects.requireNonNullElse(failed.getMessage(), "")));
+            String reason = Objects.requireNonNullElse(failed.getMessage(), "");
+            // Newer updates of Java append the name of the system call.
+            return Answer.down(Text.of(reason.replace(" (connect failed)", "")));
         }
     }
 

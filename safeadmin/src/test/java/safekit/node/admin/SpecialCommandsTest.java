@@ -32,7 +32,7 @@ class SpecialCommandsTest {
             """
             # m h dom mon dow command
             PATH=/usr/bin:/bin
-            MAILTO = a b c d backup
+            TARGETS = a b c d backup
 
             5 0 * * * /srv/app/backup --all 100\\%
               */5 1-3 * * mon cd /srv/app && (./backup; true)
