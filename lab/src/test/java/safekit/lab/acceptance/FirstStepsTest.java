@@ -71,7 +71,7 @@ class FirstStepsTest {
         here.put("/safekit-notes", node1.host().disk() + "/safekit-notes");
         here.put("/var/lib/postgresql", node1.replicated().toString());
         here.put("/opt/safekit", node1.safe().toString());
-        here.put("postgresql", "service1");
+        here.put("postgresql", "service2");
         here.put("nginx", "service1");
         here.put("vi ", "ls "); // The file is there; the delivered text is good enough.
         return here;
