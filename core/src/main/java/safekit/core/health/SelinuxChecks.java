@@ -94,10 +94,10 @@ public record SelinuxChecks(
                 "semanage fcontext -a -t %s %s; restorecon -RF %s"
                         .formatted(wanted, quote(pattern.replace(" ", "\\s")), quote(directory));
         var steps = new ArrayList<Fix>();
-        steps.add(Fix.run(everywhere + " stop -m " + module).when("when.interruption"));
+        steps.add(Fix.run("safekit module stop -m " + module).when("when.interruption"));
         steps.add(Fix.run(everywhere + " rfs open -m " + module));
         nodes.forEach(node -> steps.add(Fix.on(node, relabel)));
-        steps.add(Fix.run(everywhere + " start -m " + module));
+        steps.add(Fix.run("safekit module start -m " + module));
         return ProblemCode.SELINUX_LABEL_WRONG
                 .here()
                 .about(directory)
