@@ -6,6 +6,7 @@ module safekit.replication {
     requires static transitive org.jspecify;
     requires jdk.net;
     requires com.dynatrace.hash4j;
+    requires com.github.luben.zstd_jni;
     requires transitive safekit.core;
     requires transitive safekit.linux;
 

@@ -331,7 +331,7 @@ final class GreetingTest {
                 new InetSocketAddress(LOOPBACK, port),
                 new InetSocketAddress(LOOPBACK, peer),
                 key,
-                connections,
+                connections, false,
                 1 << 20,
                 SECONDS.toNanos(20),
                 SECONDS.toNanos(10),

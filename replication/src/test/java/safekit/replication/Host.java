@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -71,17 +72,46 @@ final class Host implements AutoCloseable {
             long lockTimeoutNanos,
             long copyBytesPerSecond,
             Selection selection,
-            int connections) {
+            int connections,
+            Set<Integer> compressing) {
         Options(boolean onReceipt, long lockTimeoutNanos, long copyBytesPerSecond) {
-            this(onReceipt, lockTimeoutNanos, copyBytesPerSecond, Selection.everything(2), 1);
+            this(
+                    onReceipt,
+                    lockTimeoutNanos,
+                    copyBytesPerSecond,
+                    Selection.everything(2),
+                    1,
+                    Set.of());
         }
 
         Options with(Selection other) {
-            return new Options(onReceipt, lockTimeoutNanos, copyBytesPerSecond, other, connections);
+            return new Options(
+                    onReceipt,
+                    lockTimeoutNanos,
+                    copyBytesPerSecond,
+                    other,
+                    connections,
+                    compressing);
         }
 
         Options over(int several) {
-            return new Options(onReceipt, lockTimeoutNanos, copyBytesPerSecond, selection, several);
+            return new Options(
+                    onReceipt,
+                    lockTimeoutNanos,
+                    copyBytesPerSecond,
+                    selection,
+                    several,
+                    compressing);
+        }
+
+        Options compressedOn(Integer... nodes) {
+            return new Options(
+                    onReceipt,
+                    lockTimeoutNanos,
+                    copyBytesPerSecond,
+                    selection,
+                    connections,
+                    Set.of(nodes));
         }
 
         static final Options RECEIPT = new Options(true, SECONDS.toNanos(20), 0);
@@ -106,6 +136,7 @@ final class Host implements AutoCloseable {
                         new InetSocketAddress(loopback, ports[1 - node]),
                         ClusterKey.of(new byte[ClusterKey.SIZE]),
                         options.connections,
+                        options.compressing.contains(node),
                         8 << 20,
                         options.lockTimeoutNanos,
                         SECONDS.toNanos(10),

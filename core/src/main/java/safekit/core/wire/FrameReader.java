@@ -121,7 +121,14 @@ public final class FrameReader {
         }
     }
 
-    /** What the frame carries. */
+    /** Turns a compressed frame into its operations, which are at the start of another buffer. */
+public void decompressed(int length) {
+type = FrameType.OPERATIONS;
+from = 0;
+to = length;
+}
+
+/** What the frame carries. */
     public FrameType type() {
         return type;
     }

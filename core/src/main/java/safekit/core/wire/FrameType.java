@@ -35,7 +35,9 @@ public enum FrameType {
     /** A {@link Signal.Async}. */
     ASYNC(14),
     /** A {@link Signal.Owner}. */
-    OWNER(15);
+    OWNER(15),
+/** The content of an {@link #OPERATIONS} frame, compressed with zstd. */
+COMPRESSED(16);
 
     private static final FrameType[] ALL = values();
 

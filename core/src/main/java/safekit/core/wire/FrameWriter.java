@@ -16,6 +16,8 @@ public final class FrameWriter {
 
     static final int MARKER = 0x4B53; // "SK"
 
+    private static final int TYPE_OFFSET = 6;
+
     private final CRC32C crc = new CRC32C();
     private Protection protection = Protection.CHECKSUM;
     private FrameSeal seal = FrameSeal.NONE;
@@ -89,6 +91,37 @@ public final class FrameWriter {
             out.putInt(end, (int) crc.getValue());
         }
         return behind;
+    }
+
+    /** Compresses bytes of an array in place. */
+    public interface Compressor {
+        /** Returns the new length, or the old one if the bytes were left as they are. */
+        int compress(byte[] bytes, int offset, int length);
+    }
+
+    /**
+     * Compresses the operations in the closed frames between position and limit, which are not
+     * protected yet, and lowers the limit. It may run on the thread of {@link #guard}.
+     */
+    public void compress(ByteBuffer frames, Compressor compressor) {
+        int overhead = HEADER + protection.trailer();
+        int end = frames.position();
+        for (int frame = end; frame < frames.limit(); ) {
+            int content = 4 + frames.getInt(frame) - overhead;
+            int packed =
+                    frames.get(frame + TYPE_OFFSET) == FrameType.OPERATIONS.code()
+                            ? compressor.compress(
+                                    frames.array(), frames.arrayOffset() + frame + HEADER, content)
+                            : content;
+            if (packed < content) {
+                frames.putInt(frame, packed + overhead - 4);
+                frames.put(frame + TYPE_OFFSET, (byte) FrameType.COMPRESSED.code());
+            }
+            frames.put(end, frames, frame, HEADER + packed);
+            end += packed + overhead;
+            frame += content + overhead;
+        }
+        frames.limit(end);
     }
 
     private void length(ByteBuffer out, int withHeader) {

@@ -20,7 +20,7 @@ import safekit.core.bytes.Writer;
  * @param window how many operations may be on their way without an acknowledgement
  * @param extentSize the size of an extent in this side's logs, in bytes
  * @param lane which connection of the stream this is; an answer repeats the caller's
- * @param abilities one bit for each thing that this side can do beyond version 1; there is none yet
+ * @param abilities one bit for each thing that this side can do beyond version 1
  */
 public record Hello(
         long nonce,
@@ -33,7 +33,10 @@ public record Hello(
         Lane lane,
         long abilities) {
 
-    /** The largest greeting in bytes. */
+    /** The ability to send and receive {@link FrameType#COMPRESSED} frames. */
+public static final long COMPRESSION = 1;
+
+/** The largest greeting in bytes. */
     public static final int SIZE_MAX = Envelope.OVERHEAD + 256;
 
     /** The length of a public key in bytes. */

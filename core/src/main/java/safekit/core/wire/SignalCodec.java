@@ -71,7 +71,7 @@ public final class SignalCodec {
                             new Signal.Goodbye(
                                     in.oneOf("goodbye", Signal.Goodbye.Why.values()),
                                     in.text("sentence", SENTENCE_MAX));
-                    case NONE, HELLO, CONTROL, OPERATIONS, ACK ->
+                    case NONE, COMPRESSED, HELLO, CONTROL, OPERATIONS, ACK ->
                             throw in.malformed("frame type", "" + type, "a signal");
                 };
         in.end("signal " + type);

@@ -18,6 +18,7 @@ import safekit.core.wire.Identity;
  *     checksums
  * @param connections {@code nbremconn}: TCP connections of a call, 1 to 64; the caller's number
  *     counts
+ * @param compression whether operations are compressed, if the peer agrees
  * @param packetBytes {@code packetsize}: operations are sent together up to so many bytes; the file
  *     system gives no greater write
  * @param lockTimeoutNanos {@code locktimeout}
@@ -33,7 +34,7 @@ public record ReplicationSettings(
         InetSocketAddress listen,
         InetSocketAddress peer,
         @Nullable ClusterKey key,
-        int connections,
+        int connections, boolean compression,
         int packetBytes,
         long lockTimeoutNanos,
         long sendTimeoutNanos,

@@ -51,6 +51,7 @@ public final class Greeting {
     private final ByteBuffer in = ByteBuffer.allocate(ROOM);
     private final KeyExchange share = new KeyExchange(keys());
     private Lane lane;
+    private long peerAbilities;
     private ByteChannel channel;
     private @Nullable Header called;
 
@@ -167,6 +168,11 @@ public final class Greeting {
         return socket;
     }
 
+    /** Whether both nodes want compression. */
+    boolean compresses() {
+        return settings.compression() && (peerAbilities & Hello.COMPRESSION) != 0;
+    }
+
     FrameReader frames() {
         return frames;
     }
@@ -203,7 +209,7 @@ public final class Greeting {
                 WINDOW,
                 settings.extentSize(),
                 lane,
-                0);
+                settings.compression() ? Hello.COMPRESSION : 0);
     }
 
     private Header send(Hello hello) throws IOException {
@@ -252,7 +258,10 @@ public final class Greeting {
             throw notHello();
         }
         ByteBuffer payload = in.duplicate().limit(frames.to()).position(frames.from());
-        return Hello.open(payload, settings.identity(), protection(), seals.toRead());
+        Hello.Received received =
+                Hello.open(payload, settings.identity(), protection(), seals.toRead());
+        peerAbilities = received.hello().abilities();
+        return received;
     }
 
     private void fill(int from, int to) throws IOException {

@@ -67,7 +67,9 @@ public final class Link {
     private final FrameReader frames;
     private final FrameWriter writer;
     private final Outbox outbox;
-    private ByteBuffer in;
+    private final Compression compression = new Compression();
+private final boolean compresses;
+private ByteBuffer in;
     private int smallReads;
 
     /** Buffers between the socket and arrays, one for each direction. */
@@ -100,6 +102,7 @@ public final class Link {
         this.traffic = traffic;
         this.frames = greeting.frames();
         this.writer = greeting.writer();
+this.compresses = greeting.compresses();
         this.outbox = new Outbox(writer, packet);
         this.in = room(Buffers.USUAL);
         this.reads = Thread.ofPlatform().daemon().name(name + " reads").unstarted(this::read);
@@ -229,7 +232,8 @@ public final class Link {
     private void takeAll() throws Refused {
         in.flip();
         while (takeOne()) {
-            user.frame(this, frames, in);
+            boolean packed = frames.type() == FrameType.COMPRESSED;
+user.frame(this, frames, packed ? compression.decompress(frames, in) : in);
         }
         user.caughtUp(this);
     }
@@ -348,7 +352,10 @@ public final class Link {
         try {
             ByteBuffer some = outbox.take();
             if (some != null) {
-                guard(some);
+                if (compresses) {
+writer.compress(some, compression);
+}
+guard(some);
                 write(some);
                 room = outbox.sent(some);
             }

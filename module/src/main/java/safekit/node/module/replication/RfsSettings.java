@@ -65,7 +65,7 @@ final class RfsSettings {
                 flow.local(),
                 flow.peer(),
                 setup.key(),
-                rfs.connections(),
+                rfs.connections(), rfs.compression(),
                 rfs.sizes().packetBytes(),
                 rfs.timeouts().lock().toNanos(),
                 rfs.timeouts().send().toNanos(),

@@ -61,7 +61,11 @@ public interface Launcher {
         }
         String classPath = System.getProperty("java.class.path", "");
         Path archive = Path.of(classPath.split(":", 2)[0]).resolveSibling("node.jsa");
-        if (Files.isReadable(archive)) {
+        Path zstd = archive.resolveSibling("libzstd-jni.so");
+if (Files.isReadable(zstd)) {
+words.add("-DZstdNativePath=" + zstd);
+}
+if (Files.isReadable(archive)) {
             // Java ignores an archive of another version; these options keep it from complaining.
             words.add("-XX:SharedArchiveFile=" + archive);
             words.addAll(List.of("-Xlog:aot*=off", "-Xlog:cds*=off"));

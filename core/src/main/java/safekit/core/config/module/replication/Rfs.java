@@ -10,7 +10,7 @@ import safekit.core.config.xml.Source;
 /**
  * {@code <rfs>}: the replicated directories and how they are replicated. If {@code flow} is null,
  * replication uses the network of the heartbeat {@code flow} or of the first one. SafeKit 8 does
- * not have {@code commit} and {@code writeback}.
+ * not have {@code commit}, {@code writeback} and {@code compression}.
  */
 public record Rfs(
         @Nullable LanReference flow,
@@ -19,7 +19,7 @@ public record Rfs(
         Commit commit,
         boolean acl,
         boolean scripts,
-        boolean writeback,
+        boolean writeback, boolean compression,
         int connections,
         String mountOverSuffix,
         PacketSizes sizes,

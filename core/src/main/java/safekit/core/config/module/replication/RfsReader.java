@@ -53,7 +53,7 @@ public final class RfsReader {
                         reader.choice("commit", Rfs.Commit.WRITE),
                         reader.onOff("acl", false),
                         reader.onOff("scripts", false),
-                        reader.onOff("writeback", false),
+                        reader.onOff("writeback", false), reader.onOff("compression", false),
                         reader.integer("nbremconn", 1, 1, 64),
                         reader.text("mountoversuffix", DEFAULT_SUFFIX),
                         sizes,

@@ -25,7 +25,7 @@ public final class RfsXml {
                         .set("async", rfs.async().word())
                         .setUnlessEmpty("commit", defaultCommit ? "" : rfs.commit().word())
                         .setOnOff("writeback", rfs.writeback())
-                        .setOnOff("scripts", rfs.scripts())
+                        .setUnlessEmpty("compression", rfs.compression() ? "on" : "").setOnOff("scripts", rfs.scripts())
                         .set("nbremconn", rfs.connections())
                         .setUnlessZero("packetsize", rfs.sizes().configuredPacket())
                         .setUnlessZero("reipacketsize", rfs.sizes().configuredReintegration())
