@@ -73,7 +73,7 @@ public final class LowerFile {
 
     /** Sets the twelve bits of the permissions; a symlink has none that can be set. */
     public static int setMode(int descriptor, int mode) {
-        return AttributeCalls.mode(Scratch.mine().descriptorPath(descriptor), mode);
+        return AttributeCalls.mode(descriptor, mode);
     }
 
     /** Sets owner and group; -1 leaves one as it is. The kernel clears set-user-ID. */
@@ -93,7 +93,7 @@ public final class LowerFile {
         Memory.putLong(times + 8, atimeNanos);
         Memory.putLong(times + 16, mtimeSeconds);
         Memory.putLong(times + 24, mtimeNanos);
-        return AttributeCalls.times(scratch.descriptorPath(descriptor), times);
+        return AttributeCalls.times(descriptor, times);
     }
 
     /** Sets both times, given as nanoseconds since the epoch. */
@@ -135,8 +135,7 @@ public final class LowerFile {
      * only returns their length.
      */
     public static int extendedNames(int descriptor, long address, int room) {
-        return AttributeCalls.extendedNames(
-                Scratch.mine().descriptorPath(descriptor), address, room);
+        return AttributeCalls.extendedNames(descriptor, address, room);
     }
 
     public static int removeExtended(int descriptor, byte[] name) {

@@ -1,5 +1,6 @@
 package safekit.linux.fuse;
 
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import safekit.linux.file.InodeId;
 import safekit.linux.file.LowerFile;
@@ -16,6 +17,9 @@ final class WriteRequests {
     private static final int WRITE_KILLS_PRIVILEGES = 4;
     private static final int DATA_ONLY = 1;
 
+    private static final long WRITEBACK_BYTES = 4 << 20;
+
+    private final AtomicLong directBytes = new AtomicLong();
     private final MountState served;
     private final FileRequests files;
 
@@ -24,9 +28,23 @@ final class WriteRequests {
         this.files = files;
     }
 
+    /**
+     * A program that writes with O_DIRECT, such as the loop device of an image, will sync soon. So
+     * the disk starts early. If the file is closed meanwhile, the hint fails or hits another file,
+     * harmlessly.
+     */
     int write(Exchange x) {
         int descriptor = served.openFiles.of(x.request.longAt(0));
         int size = x.request.intAt(16);
+        boolean direct = (x.request.intAt(32) & OpenFlags.DIRECT) != 0;
+        int result = write(x, descriptor, size);
+        if (direct && directBytes.addAndGet(size) % WRITEBACK_BYTES < size) {
+            int _ = Files.startWriteback(descriptor, 0, 0);
+        }
+        return result;
+    }
+
+    private int write(Exchange x, int descriptor, int size) {
         int flags = x.request.intAt(20);
         int syncFlags = x.request.intAt(32) & OpenFlags.SYNC;
         long data = x.request.at(WRITE_HEADER, size);

@@ -23,6 +23,9 @@ public final class AttributeCalls {
     private static final MethodHandle STATX = Native.function("statx", 5);
     private static final MethodHandle FSTATFS = Native.function("fstatfs", 2);
     private static final MethodHandle CHMOD = Native.function("chmod", 2);
+    private static final MethodHandle FCHMOD = Native.function("fchmod", 2);
+    private static final MethodHandle FUTIMENS = Native.function("futimens", 2);
+    private static final MethodHandle FLISTXATTR = Native.function("flistxattr", 3);
     private static final MethodHandle FCHOWNAT = Native.function("fchownat", 5);
     private static final MethodHandle UTIMENSAT = Native.function("utimensat", 4);
     private static final MethodHandle SETXATTR = Native.function("setxattr", 5);
@@ -51,8 +54,14 @@ public final class AttributeCalls {
         return Call.toInt(FSTATFS, descriptor, buffer);
     }
 
-    public static int mode(long path, int mode) {
-        return Call.toInt(CHMOD, path, mode);
+    public static int mode(int descriptor, int mode) {
+        int result = Call.toInt(FCHMOD, descriptor, mode);
+        return result != -Errno.EBADF ? result : Call.toInt(CHMOD, pathOf(descriptor), mode);
+    }
+
+    /** The slower way to a file, for a descriptor that was opened with O_PATH. */
+    private static long pathOf(int descriptor) {
+        return Scratch.mine().descriptorPath(descriptor);
     }
 
     /** Sets owner and group; -1 leaves one as it is. */
@@ -61,8 +70,11 @@ public final class AttributeCalls {
     }
 
     /** Sets access and modification time from two structs timespec. */
-    public static int times(long path, long times) {
-        return Call.toInt(UTIMENSAT, Files.NO_DIRECTORY, path, times, 0);
+    public static int times(int descriptor, long times) {
+        int result = Call.toInt(FUTIMENS, descriptor, times);
+        return result != -Errno.EBADF
+                ? result
+                : Call.toInt(UTIMENSAT, Files.NO_DIRECTORY, pathOf(descriptor), times, 0);
     }
 
     /** Sets an extended attribute with the {@code flags} of setxattr(2). */
@@ -74,8 +86,12 @@ public final class AttributeCalls {
         return (int) Call.toLong(GETXATTR, path, name, value, length);
     }
 
-    public static int extendedNames(long path, long buffer, int length) {
-        return (int) Call.toLong(LISTXATTR, path, buffer, length);
+    public static int extendedNames(int descriptor, long buffer, int length) {
+        long result = Call.toLong(FLISTXATTR, descriptor, buffer, length);
+        return (int)
+                (result != -Errno.EBADF
+                        ? result
+                        : Call.toLong(LISTXATTR, pathOf(descriptor), buffer, length));
     }
 
     public static int removeExtended(long path, long name) {

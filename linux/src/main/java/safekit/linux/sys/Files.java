@@ -18,6 +18,7 @@ public final class Files {
     private static final MethodHandle PWRITE = Native.function("pwrite", 4);
     private static final MethodHandle FSYNC = Native.function("fsync", 1);
     private static final MethodHandle FDATASYNC = Native.function("fdatasync", 1);
+    private static final MethodHandle SYNC_FILE_RANGE = Native.function("sync_file_range", 4);
     private static final MethodHandle SYNCFS = Native.function("syncfs", 1);
     private static final MethodHandle FTRUNCATE = Native.function("ftruncate", 2);
     private static final MethodHandle TRUNCATE = Native.function("truncate", 2);
@@ -26,6 +27,7 @@ public final class Files {
     private static final MethodHandle LSEEK = Native.function("lseek", 3);
     private static final MethodHandle IOCTL = Native.function("ioctl", 3);
 
+    private static final int SYNC_FILE_RANGE_WRITE = 2;
     private static final int DO_NOT_NEED = 4;
 
     private Files() {}
@@ -64,6 +66,14 @@ public final class Files {
     /** Makes the data durable, and the attributes that are needed to read them. */
     public static int syncData(int descriptor) {
         return Call.toInt(FDATASYNC, descriptor);
+    }
+
+    /**
+     * Starts writing a range to the disk; length 0 means to the end. It does not wait, and makes
+     * nothing durable.
+     */
+    public static int startWriteback(int descriptor, long offset, long length) {
+        return Call.toInt(SYNC_FILE_RANGE, descriptor, offset, length, SYNC_FILE_RANGE_WRITE);
     }
 
     /** Makes the whole file system durable that holds this file. */

@@ -30,6 +30,9 @@ final class CopyApplier {
     /** So many names of a directory on this node are in memory at a time. */
     private static final int AHEAD = 16_384;
 
+    /** The disk writes a large file in such pieces while it arrives, not at the final sync. */
+    private static final long WRITEBACK_BYTES = 8 << 20;
+
     private final TreeAccess tree;
     private final FileTable files;
     private final Applier live;
@@ -59,7 +62,11 @@ final class CopyApplier {
         Optional<FileId> here = live.file(sender);
         if (here.isPresent()) {
             totals.data(here.get(), data.remaining());
+            long boundary = (offset + data.remaining()) / WRITEBACK_BYTES * WRITEBACK_BYTES;
             tree.write(here.get(), offset, data);
+            if (boundary > offset) {
+                tree.startWriteback(here.get(), boundary - WRITEBACK_BYTES, WRITEBACK_BYTES);
+            }
         }
     }
 

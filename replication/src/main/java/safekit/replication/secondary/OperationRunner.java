@@ -31,6 +31,12 @@ final class OperationRunner {
         void answer(Signal signal) {
             link.send(signal.type(), session, 0, Encoding.of(signal));
         }
+
+        /** Queues the answer; the link is flushed when the whole frame has been applied. */
+        void answerSoon(Signal signal) {
+            link.outbox().put(signal.type(), session, 0, Encoding.of(signal));
+            link.flushLater();
+        }
     }
 
     private final TreeAccess tree;
@@ -80,7 +86,7 @@ final class OperationRunner {
             applier.rest();
             Signal answer = applier.apply(operation, sequence);
             if (answer != null) {
-                peer.answer(answer);
+                peer.answerSoon(answer);
             }
         }
     }

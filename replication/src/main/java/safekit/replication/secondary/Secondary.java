@@ -332,6 +332,7 @@ public final class Secondary {
             reached(item);
         } else {
             apply(item, Objects.requireNonNull(item.slab()).bytes());
+            link.flush();
         }
         // After a checkpoint too: what was applied before it was to wait for what followed.
         if (!confirmations.onReceipt() && acknowledgeApplied(item, link)) {

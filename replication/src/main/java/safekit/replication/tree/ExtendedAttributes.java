@@ -97,7 +97,11 @@ public final class ExtendedAttributes {
 
     private static List<Bytes> names(int descriptor) throws IOException {
         long room = Scratch.mine().value();
-        int length = LowerFile.extendedNames(descriptor, room, Scratch.VALUE_BYTES);
+        // Most files have none, and the kernel allocates as much memory as it is offered.
+        int length =
+                LowerFile.extendedNames(descriptor, room, 0) == 0
+                        ? 0
+                        : LowerFile.extendedNames(descriptor, room, Scratch.VALUE_BYTES);
         var names = new ArrayList<Bytes>();
         if (length == -Errno.EOPNOTSUPP) {
             return names;

@@ -94,6 +94,11 @@ public abstract class ForwardingTree implements TreeAccess {
     }
 
     @Override
+    public void startWriteback(FileId file, long offset, long length) throws IOException {
+        below.startWriteback(file, offset, length);
+    }
+
+    @Override
     public void truncate(FileId file, long size) throws IOException {
         below.truncate(file, size);
     }

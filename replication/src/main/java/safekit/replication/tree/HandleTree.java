@@ -287,6 +287,14 @@ public final class HandleTree implements TreeAccess {
     }
 
     @Override
+    public void startWriteback(FileId file, long offset, long length) throws IOException {
+        open(
+                file,
+                OpenFlags.READ_ONLY,
+                descriptor -> Files.startWriteback(descriptor, offset, length));
+    }
+
+    @Override
     public void truncate(FileId file, long size) throws IOException {
         reference(file, descriptor -> check(LowerFile.truncate(descriptor, size), file));
     }

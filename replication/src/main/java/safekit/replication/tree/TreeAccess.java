@@ -185,6 +185,9 @@ public interface TreeAccess {
     /** Writes all bytes between position and limit. */
     void write(FileId file, long offset, ByteBuffer from) throws IOException;
 
+    /** Starts writing a range to the disk. Only a later sync waits for it, and reports errors. */
+    void startWriteback(FileId file, long offset, long length) throws IOException;
+
     /** Sets the size. */
     void truncate(FileId file, long size) throws IOException;
 

@@ -31,6 +31,16 @@ public interface Launcher {
         List<String> words = words();
         List<String> small = new ArrayList<>(words);
         small.add(1, "-XX:TieredStopAtLevel=1");
+        // AES-GCM is 40 times as fast once it is fully compiled. A resync makes few but long
+        // calls, which would reach the usual thresholds only after hundreds of megabytes.
+        for (String type : List.of("GaloisCounterMode", "GCTR", "GHASH", "CounterMode")) {
+            words.add(
+                    1,
+                    "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider."
+                            + type
+                            + "::*,0.01");
+        }
+        words.add(1, "-XX:CompileCommand=quiet");
         return (module, arguments) ->
                 command(replicates(module) ? words : small).launch(module, arguments);
     }
@@ -62,10 +72,10 @@ public interface Launcher {
         String classPath = System.getProperty("java.class.path", "");
         Path archive = Path.of(classPath.split(":", 2)[0]).resolveSibling("node.jsa");
         Path zstd = archive.resolveSibling("libzstd-jni.so");
-if (Files.isReadable(zstd)) {
-words.add("-DZstdNativePath=" + zstd);
-}
-if (Files.isReadable(archive)) {
+        if (Files.isReadable(zstd)) {
+            words.add("-DZstdNativePath=" + zstd);
+        }
+        if (Files.isReadable(archive)) {
             // Java ignores an archive of another version; these options keep it from complaining.
             words.add("-XX:SharedArchiveFile=" + archive);
             words.addAll(List.of("-Xlog:aot*=off", "-Xlog:cds*=off"));
