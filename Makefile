@@ -26,7 +26,7 @@ checkout = rm -rf target/before && git clone -q . target/before && git -C target
 # Java compiles for speed here, as it does in use.
 LONG_LAB := mvn -B -pl lab test -Pacceptance -Dlab.java.options=
 
-.PHONY: help test test-all prepare-demo prepare-test prepare-packages unit check formatted lint format sim dist packages check-packages test-packages test-rpm test-month test-vms test-selinux try-packages lab stories screenshot compatibility mixed-versions demo bench soak endurance days classes clean
+.PHONY: help test test-all prepare-demo prepare-test prepare-packages unit check formatted lint format sim dist packages check-packages test-packages test-rpm test-month test-vms test-selinux test-images try-packages lab stories screenshot compatibility mixed-versions demo bench soak endurance days classes clean
 
 help:
 	@echo "make test     unit tests, the main acceptance tests and the main stories, then the time of each class"
@@ -39,6 +39,7 @@ help:
 	@echo "make packages builds a .deb and an .rpm in target/packages"
 	@echo "make check-packages  compares them, lintian, systemd-analyze, starts safeadmin from the .rpm"
 	@echo "make test-selinux  a failover on two guests with SELinux enforcing: RELEASES and DEB as for test-vms"
+	@echo "make test-images  an image through power-offs and other faults on two guests: options as for test-vms"
 	@echo "make test-rpm  rpm installs, upgrades and removes the .rpm on two hosts with systemd"
 	@echo "make test-packages  check-packages, a short pass of try-packages, and services under systemd"
 	@echo "make test-month  an administrator's first month with Debian's applications on two hosts with systemd"
@@ -120,10 +121,10 @@ test-vms: $(if $(DEB),,packages)
 	for release in $(or $(RELEASES),12 13); do \
 	    packaging/vms/run $(or $(DEB),target/packages/*.deb) $$release $(SCENARIOS) || exit; done
 
-test-selinux: $(if $(DEB),,packages)
+test-selinux test-images: $(if $(DEB),,packages)
 	packaging/prepare vms
 	for release in $(or $(RELEASES),12 13); do \
-	    packaging/vms/selinux $(or $(DEB),target/packages/*.deb) $$release || exit; done
+	    packaging/vms/$(@:test-%=%) $(or $(DEB),target/packages/*.deb) $$release || exit; done
 
 # A second build must give the same bytes. Then it builds the commit BEFORE, and upgrades from it.
 try-packages: packages

@@ -3729,6 +3729,9 @@ paths:
                 services:
                   type: string
                   description: The systemd services of the application
+                image:
+                  type: string
+                  description: Store each directory in an image of this size, such as 20G, which is much faster for small files
                 commit:
                   type: string
                   description: 'Write: every change waits for the secondary; sync: only fsync does, which is faster, but a failover can lose unsynced changes. By default the template''s mode'
@@ -3847,6 +3850,11 @@ paths:
       - name: services
         in: query
         description: The systemd services of the application
+        schema:
+          type: string
+      - name: image
+        in: query
+        description: Store each directory in an image of this size, such as 20G, which is much faster for small files
         schema:
           type: string
       - name: commit
@@ -6774,6 +6782,157 @@ paths:
                 expect:
                   type: string
                   description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              additionalProperties: false
+            example: {}
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/image/grow:
+    post:
+      operationId: postModuleImageGrow
+      tags:
+      - replication
+      summary: Enlarge an image while it is in use
+      description: Run it on the primary. An image cannot shrink.
+      x-role: Admin
+      x-operation: image grow
+      x-command: safekit image grow -m AM size
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                size:
+                  type: string
+                  description: The new size, such as 50G
+                  examples:
+                  - 50G
+                directory:
+                  type: string
+                  description: The replicated directory, if the module has several images
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              required:
+              - size
+              additionalProperties: false
+            example:
+              size: 50G
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/image/purge:
+    post:
+      operationId: postModuleImagePurge
+      tags:
+      - replication
+      summary: Delete the originals of the files that were imported into an image
+      description: Run it on the primary. The files in the image are not affected.
+      x-role: Admin
+      x-operation: image purge
+      x-command: safekit image purge -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                directory:
+                  type: string
+                  description: The replicated directory, if the module has several images
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+                accept:
+                  type: array
+                  items:
+                    type: string
+                    enum:
+                    - data-loss
+                  description: The risks that you accept; the only one is data-loss
               additionalProperties: false
             example: {}
       responses:

@@ -52,6 +52,7 @@ const BOOT: Panel = {
 
 const DIRECTORIES = list('directories', ['rfs'], element('replicated', { dir: '' }), [
   { key: 'directory', attribute: 'dir' },
+  { key: 'image', attribute: 'image', fallback: '', omitsFallback: true },
 ]);
 
 const REPLICATION: Panel = {

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.linux.file.FileStatus;
 import safekit.linux.file.LowerTree;
+import safekit.linux.file.VolumeSpace;
 import safekit.linux.fuse.ChangeSink;
 import safekit.linux.fuse.FuseMount;
 import safekit.linux.fuse.FuseOptions;
@@ -99,17 +100,28 @@ public final class ReplicatedDirectories implements Closeable {
 
     /** Whether something is at this path below a directory. A link that leads nowhere counts. */
     public boolean exists(int index, String way) throws IOException {
+        return status(index, way) != null;
+    }
+
+    /** The space of the volume beneath a directory. */
+    public VolumeSpace space(int index) throws IOException {
+        return VolumeSpace.of(trees.get(index).descriptor(), path(index));
+    }
+
+    /** The attributes of a file beneath the mounts; null if it does not exist. */
+    public @Nullable FileStatus status(int index, String way) throws IOException {
+        var status = new FileStatus();
         List<byte[]> names = new ArrayList<>();
         for (String name : way.split("/", -1)) {
             if (!name.isEmpty()) {
                 names.add(name.getBytes(StandardCharsets.UTF_8));
             }
         }
-        int result = trees.get(index).lookup(names, new FileStatus());
+        int result = trees.get(index).lookup(names, status);
         if (result < 0 && result != -Errno.ENOENT && result != -Errno.ENOTDIR) {
             throw new CallFailed(paths.get(index) + "/" + way, -result);
         }
-        return result >= 0;
+        return result >= 0 ? status : null;
     }
 
     /**
@@ -176,6 +188,9 @@ public final class ReplicatedDirectories implements Closeable {
      * answer within the patience, all are aborted, and {@code hung} is told why.
      */
     public void watch(Duration interval, Duration patience, Consumer<String> hung) {
+        if (check != null) {
+            check.close();
+        }
         List<FuseMount> watched = List.copyOf(mounts);
         check =
                 new MountCheck(

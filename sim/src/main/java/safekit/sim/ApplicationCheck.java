@@ -85,7 +85,7 @@ final class ApplicationCheck {
         running = null;
         switch (task) {
             case Task.Mount _ -> mounted = true;
-            case Task.Unmount _ -> mounted = false;
+            case Task.Unmount _, Task.UnmountImages _ -> mounted = false;
             case Task.TakeAddresses _ -> addressed = true;
             case Task.DropAddresses _ -> addressed = false;
             case Task.Check _, Task.SaveOwnFiles _, Task.Script _, Task.Reach _ -> {}

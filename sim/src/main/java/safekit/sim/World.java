@@ -154,6 +154,7 @@ final class World {
                 List.of(timeoutNanos, timeoutNanos),
                 Network.LANS,
                 replicated,
+                /* images= */ replicated && !acknowledgeOnReceipt && preferredNode == 1,
                 acknowledgeOnReceipt,
                 witness != 0,
                 preferred,

@@ -36,6 +36,7 @@ public final class Catalog {
         add(WebOperations.SUBJECT);
         add(CertificateOperations.SUBJECT);
         add(ReplicationOperations.SUBJECT);
+        add(ImageOperations.SUBJECT);
         add(QuarantineOperations.SUBJECT);
         add(FarmOperations.SUBJECT);
         add(AccountOperations.SUBJECT);

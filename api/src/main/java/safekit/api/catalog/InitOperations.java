@@ -67,6 +67,11 @@ public final class InitOperations {
                     .asOption("--commit", "mode")
                     .described(
                             "write: every change waits for the secondary; sync: only fsync does, which is faster, but a failover can lose unsynced changes. By default the template's mode");
+    public static final Parameter<String> IMAGE =
+            Parameter.text("image")
+                    .asOption("--image", "size")
+                    .described(
+                            "store each directory in an image of this size, such as 20G, which is much faster for small files");
     public static final Parameter<String> SOURCE =
             Parameter.text("source")
                     .asOption("--source", "node")
@@ -102,7 +107,19 @@ public final class InitOperations {
     public static final Parameter<Boolean> MAY_BE_MISSING = Parameter.flag("makes");
 
     private static final Parameter<?>[] ANSWERS = {
-        MODULE, FILE, TEMPLATE, NODE, CODE, PEER, ARBITER, IP, DIRECTORIES, SERVICES, COMMIT, SOURCE
+        MODULE,
+        FILE,
+        TEMPLATE,
+        NODE,
+        CODE,
+        PEER,
+        ARBITER,
+        IP,
+        DIRECTORIES,
+        SERVICES,
+        IMAGE,
+        COMMIT,
+        SOURCE
     };
 
     /** With {@link Common#DRY_RUN} it is one step of the command line's dialog. */

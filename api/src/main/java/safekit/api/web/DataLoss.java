@@ -37,6 +37,8 @@ public final class DataLoss {
                             "this node's own changes, and files older than the date that its backup lacks"),
                     "drill",
                     Risk.of("the writes that the application has not synced", "loss"),
+                    "image purge",
+                    Risk.of("the files as they were before the import into the image"),
                     "quarantine purge",
                     Risk.of("the files in the quarantine, which may be the only copy"),
                     "module install",

@@ -3,10 +3,12 @@ package safekit.core.health;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.Errd;
 import safekit.core.config.module.checker.Checker;
+import safekit.core.config.module.replication.Paths;
 import safekit.core.config.module.service.Mode;
 import safekit.core.drill.DrillRecord;
 import safekit.core.problem.Fix;
@@ -15,6 +17,8 @@ import safekit.core.problem.ProblemCode;
 
 /** Finds settings that do no harm today, but will let the application down after a failure. */
 public final class SetupChecks {
+    private static final Pattern EXPORT = Pattern.compile("(?m)^\\h*(\"/[^\"]*\"|/\\S*)");
+
     private SetupChecks() {}
 
     /** The risks of a module on this node. */
@@ -30,6 +34,28 @@ public final class SetupChecks {
             risks.add(ProblemCode.APPLICATION_NOT_MONITORED.problem());
         }
         return risks.stream().<Fact>map(Fact.Risk::new).toList();
+    }
+
+    /**
+     * Finds NFS exports of replicated directories that have no image.
+     *
+     * @param exports text in the format of /etc/exports
+     */
+    public static List<Fact> ofExports(ModuleConfig config, String exports) {
+        return EXPORT.matcher(exports)
+                .results()
+                .map(found -> Paths.normal(found.group(1).replace("\"", "").replace("\\040", " ")))
+                .distinct()
+                .filter(
+                        path ->
+                                config.directories().stream()
+                                        .anyMatch(
+                                                each ->
+                                                        !each.hasImage()
+                                                                && Paths.contains(
+                                                                        each.directory(), path)))
+                .<Fact>map(path -> new Fact.Risk(ProblemCode.NFS_NEEDS_IMAGE.here().about(path)))
+                .toList();
     }
 
     /** The risk that a failover goes unnoticed. */

@@ -42,7 +42,7 @@ final class LeaveRules {
                 s.roleAtStop = s.role;
                 move.keepOnlyScripts();
                 ScriptRows.stop(move, ending.action());
-                move.reach(Task.Milestone.APPLICATION_STOPPED);
+                ScriptRows.finishWriting(move);
             }
             default -> close(move, ending);
         }

@@ -44,6 +44,14 @@ final class ScriptRows {
         }
     }
 
+    /** Queues the end of the application's writes, which those of its images are part of. */
+    static void finishWriting(Move move) {
+        if (move.s.settings.images()) {
+            move.queue(new Task.UnmountImages());
+        }
+        move.reach(Task.Milestone.APPLICATION_STOPPED);
+    }
+
     /** Queues the removal of the virtual addresses, then the unmount. */
     static void unmount(Move move) {
         if (move.s.settings.addresses()) {

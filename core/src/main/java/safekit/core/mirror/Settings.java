@@ -19,6 +19,7 @@ import safekit.core.protection.Protection;
  * @param lanTimeoutNanos for each heartbeat how long it must be silent to count as down
  * @param lanIdents the ident of each heartbeat, in the order of the file
  * @param replicated whether the module has {@code <rfs>}
+ * @param images whether a replicated directory holds an image
  * @param acknowledgeOnReceipt whether the module has {@code async="second"}
  * @param witness whether a split-brain witness is configured when the module starts
  * @param preferred what {@code defaultprim} wants
@@ -39,6 +40,7 @@ public record Settings(
         List<Long> lanTimeoutNanos,
         List<String> lanIdents,
         boolean replicated,
+        boolean images,
         boolean acknowledgeOnReceipt,
         boolean witness,
         Preferred preferred,
@@ -90,6 +92,7 @@ public record Settings(
                 other.lanTimeoutNanos,
                 other.lanIdents,
                 replicated,
+                images,
                 acknowledgeOnReceipt,
                 witness,
                 preferred,

@@ -25,7 +25,7 @@ final class SwapRules {
         move.because("swap begins");
         move.log(Message.SWAP_BEGUN.line());
         ScriptRows.beforeSwap(move);
-        move.reach(Task.Milestone.APPLICATION_STOPPED);
+        ScriptRows.finishWriting(move);
     }
 
     /**
@@ -51,6 +51,9 @@ final class SwapRules {
         s.swapping = false;
         if (s.phase == Phase.ALONE) {
             move.because("swap given up: the secondary is lost");
+            if (s.settings.images()) {
+                move.queue(new Task.Mount());
+            }
             ScriptRows.startAgain(move);
             move.reach(Task.Milestone.READY);
             return;

@@ -23,6 +23,11 @@ public sealed interface Task {
      */
     record Unmount() implements Task {}
 
+    /**
+     * Unmounts the images while their cached changes can still be written. {@link Mount} undoes it.
+     */
+    record UnmountImages() implements Task {}
+
     /** Sets the virtual addresses on this node. */
     record TakeAddresses() implements Task {}
 

@@ -100,6 +100,7 @@ final class TaskRules {
             case Task.Unmount _ -> s.mounted = false;
             case Task.DropAddresses _ -> s.addressed = false;
             case Task.TakeAddresses _,
+                    Task.UnmountImages _,
                     Task.Check _,
                     Task.SaveOwnFiles _,
                     Task.Script _,

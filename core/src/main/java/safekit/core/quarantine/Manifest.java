@@ -1,5 +1,6 @@
 package safekit.core.quarantine;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.TreeMap;
 import safekit.core.bytes.Bytes;
 import safekit.core.bytes.Refusal;
 import safekit.core.bytes.Refused;
+import safekit.core.config.module.replication.Image;
 
 /** Everything that is noted about one quarantine, in memory. Not thread-safe. */
 public final class Manifest {
@@ -120,6 +122,14 @@ public final class Manifest {
     public boolean whole(int number) {
         long bytes = zones(number).stream().mapToLong(ManifestLine.Zone::length).sum();
         ManifestLine.Kept one = kept.get(number);
-        return one != null && bytes == one.size();
+        return one != null && (bytes == one.size() || isWholeImage(one));
+    }
+
+    /** An image is saved in order and without its holes. */
+    private boolean isWholeImage(ManifestLine.Kept one) {
+        return new String(one.path().toArray(), StandardCharsets.UTF_8).equals(Image.FILE)
+                && lost(one.number()).isEmpty()
+                && zones(one.number()).stream()
+                        .anyMatch(zone -> zone.offset() + zone.length() == one.size());
     }
 }

@@ -122,13 +122,13 @@ public final class FrameReader {
     }
 
     /** Turns a compressed frame into its operations, which are at the start of another buffer. */
-public void decompressed(int length) {
-type = FrameType.OPERATIONS;
-from = 0;
-to = length;
-}
+    public void decompressed(int length) {
+        type = FrameType.OPERATIONS;
+        from = 0;
+        to = length;
+    }
 
-/** What the frame carries. */
+    /** What the frame carries. */
     public FrameType type() {
         return type;
     }

@@ -36,8 +36,8 @@ public enum FrameType {
     ASYNC(14),
     /** A {@link Signal.Owner}. */
     OWNER(15),
-/** The content of an {@link #OPERATIONS} frame, compressed with zstd. */
-COMPRESSED(16);
+    /** The content of an {@link #OPERATIONS} frame, compressed with zstd. */
+    COMPRESSED(16);
 
     private static final FrameType[] ALL = values();
 

@@ -34,9 +34,9 @@ public record Hello(
         long abilities) {
 
     /** The ability to send and receive {@link FrameType#COMPRESSED} frames. */
-public static final long COMPRESSION = 1;
+    public static final long COMPRESSION = 1;
 
-/** The largest greeting in bytes. */
+    /** The largest greeting in bytes. */
     public static final int SIZE_MAX = Envelope.OVERHEAD + 256;
 
     /** The length of a public key in bytes. */

@@ -29,6 +29,18 @@ class SetupChecksTest {
     }
 
     @Test
+    void only_exports_of_directories_without_an_image_are_reported() {
+        String xml =
+                "<safe><service mode='mirror'><heart><heartbeat name='default'/></heart><rfs><replicated dir='/a b'/><replicated dir='/c' image='1G'/></rfs></service></safe>";
+        String exports = "# /a\\040b/old *\n \"/a b/\" *(rw)\r\n/a\\040b/x\t*\n/a\\040bc *\n/c *\n";
+        assertThat(
+                        SetupChecks.ofExports(
+                                ModuleReader.readActive("userconfig.xml", xml).usable(), exports))
+                .map(fact -> ((Fact.Risk) fact).problem().subject().item())
+                .containsExactly("/a b", "/a b/x");
+    }
+
+    @Test
     void the_boot_setting_is_reported_for_each_node() {
         String errd = "<errd><proc name='db' class='prim' action='restart'/></errd>";
         assertThat(risks(errd, true)).isEmpty();

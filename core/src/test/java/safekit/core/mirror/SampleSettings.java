@@ -55,6 +55,7 @@ final class SampleSettings {
                 List.of(timeout),
                 List.of("default"),
                 replicated,
+                /* images= */ false,
                 /* acknowledgeOnReceipt= */ false,
                 /* witness= */ false,
                 Settings.Preferred.ALONE,

@@ -33,9 +33,17 @@ public record VolumeSpace(long totalBytes, long freeBytes, long totalInodes, lon
         if (descriptor < 0) {
             throw new CallFailed(path + " cannot be opened", -descriptor);
         }
-        long buffer = scratch.structure();
+        try {
+            return of(descriptor, path);
+        } finally {
+            int _ = Files.close(descriptor);
+        }
+    }
+
+    /** Asks the file system of an open file, whose path is used for errors. */
+    public static VolumeSpace of(int descriptor, Path path) throws IOException {
+        long buffer = Scratch.mine().structure();
         int result = AttributeCalls.space(descriptor, buffer);
-        int _ = Files.close(descriptor);
         if (result < 0) {
             throw new CallFailed("statfs " + path, -result);
         }

@@ -12,6 +12,7 @@ import safekit.linux.file.LowerTree;
 import safekit.linux.file.SecurityLabel;
 import safekit.linux.mount.Detach;
 import safekit.linux.mount.FuseConnections;
+import safekit.linux.mount.ImageUsers;
 import safekit.linux.mount.Mount;
 import safekit.linux.mount.MountCalls;
 import safekit.linux.mount.MountTable;
@@ -32,7 +33,7 @@ import safekit.linux.sys.Scratch;
  */
 public final class FuseMount implements Closeable {
     /** The type of our mounts in /proc/mounts. */
-    public static final String TYPE = "fuse.safekit";
+    public static final String TYPE = MountTable.REPLICATED;
 
     /**
      * The prefix of the names of our own extended attributes. They exist below the mount only.
@@ -131,11 +132,22 @@ public final class FuseMount implements Closeable {
      * @return whether there was one
      */
     public static boolean detachDead(Path directory) throws IOException {
+        dropImage(directory);
         boolean found = false;
         while (Detach.top(directory, TYPE)) {
             found = true;
         }
         return found;
+    }
+
+    /** Detaches an image without writing to it, which has the effect of a power loss. */
+    private static void dropImage(Path directory) throws IOException {
+        Mount image = MountTable.read().image(directory);
+        if (image != null) {
+            boolean _ = abort(directory);
+            var _ = ImageUsers.kill(image);
+            MountCalls.detach(directory);
+        }
     }
 
     /**
@@ -192,6 +204,7 @@ public final class FuseMount implements Closeable {
      * the process would not help then: the kernel does not release a thread that waits for a disk.
      */
     public void close(BooleanSupplier diskHangs) throws IOException {
+        dropImage(directory);
         if (!unmount()) {
             detach();
             abort();

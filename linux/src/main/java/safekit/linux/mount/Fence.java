@@ -85,6 +85,7 @@ public final class Fence {
         MountTable table = MountTable.read();
         return table.mounts().stream()
                 .filter(mount -> !mount.type().equals(exceptType) && !isFence(table, mount))
+                .filter(mount -> !table.isImage(mount))
                 .map(Mount::point)
                 .collect(Collectors.toSet());
     }

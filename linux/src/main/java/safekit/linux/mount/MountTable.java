@@ -12,6 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /** All mounts that this process sees, at one moment. Immutable. */
 public record MountTable(List<Mount> mounts) {
+    /** The type of the mount that replicates a directory. */
+    public static final String REPLICATED = "fuse.safekit";
+
+    private static final int LOOP_MAJOR = 7;
     private static final Path MOUNTINFO = Path.of("/proc/self/mountinfo");
     private static final int FIXED_FIELDS = 6;
 
@@ -78,11 +82,14 @@ public record MountTable(List<Mount> mounts) {
 
     /**
      * The mount that one reaches at this path, when something is mounted exactly there; null when
-     * nothing is. Of several mounts on each other it is the uppermost.
+     * nothing is. Of several mounts on each other it is the uppermost. An {@link #image} is
+     * ignored, because it belongs to the mount that it covers.
      */
     public @Nullable Mount top(Path path) {
         List<Mount> stack =
-                mounts.stream().filter(mount -> mount.point().equals(path.toString())).toList();
+                mounts.stream()
+                        .filter(mount -> mount.point().equals(path.toString()) && !isImage(mount))
+                        .toList();
         for (Mount mount : stack) {
             boolean covered = stack.stream().anyMatch(other -> other.parent() == mount.id());
             if (!covered && !isHidden(mount)) {
@@ -90,6 +97,21 @@ public record MountTable(List<Mount> mounts) {
             }
         }
         return null;
+    }
+
+    /** The image that is mounted over a replicated directory; null if there is none. */
+    public @Nullable Mount image(Path path) {
+        return mounts.stream()
+                .filter(mount -> mount.point().equals(path.toString()) && isImage(mount))
+                .findFirst()
+                .orElse(null);
+    }
+
+    boolean isImage(Mount mount) {
+        Mount parent = mount.major() == LOOP_MAJOR ? byId(mount.parent()) : null;
+        return parent != null
+                && parent.type().equals(REPLICATED)
+                && parent.point().equals(mount.point());
     }
 
     /**

@@ -111,6 +111,9 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
         disk =
                 new DiskWatch(
                         means.replication().probe(), setup.config().replication(), parts, loop);
+        if (!setup.config().images().isEmpty()) {
+            parts.problems().addSource("the images", means.replication()::imageProblems);
+        }
         rivalKey =
                 new StoredRivalKey(
                         setup.home().userVar().resolve("rival.key"),
@@ -304,6 +307,7 @@ final class MirrorEdge implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Or
                 means.addresses().expect();
                 means.replication().mount();
             }
+            case Task.UnmountImages _ -> means.replication().unmountImages();
             case Task.Unmount _ -> unmount();
             case Task.TakeAddresses _ -> means.addresses().claim();
             case Task.DropAddresses _ -> dropAddresses();

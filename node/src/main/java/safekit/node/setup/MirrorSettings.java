@@ -35,6 +35,7 @@ final class MirrorSettings {
                 timeouts,
                 heartbeats.stream().map(Heartbeat::ident).toList(),
                 rfs != null,
+                !config.images().isEmpty(),
                 rfs != null && rfs.async() == Rfs.Acknowledgement.SECOND,
                 config.checkers().stream().anyMatch(each -> each instanceof Checker.Splitbrain),
                 preferred(preferred),

@@ -7,10 +7,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import safekit.core.bytes.Bytes;
+import safekit.core.config.module.replication.Image;
 import safekit.core.message.LogLine;
 import safekit.core.message.Message;
 import safekit.core.quarantine.Manifest;
@@ -245,7 +247,9 @@ public final class Quarantine implements OverwriteListener {
         Optional<TreeAccess.Node> node = tree.find(file);
         if (node.isPresent() && node.get().regular()) {
             Optional<Path> path = tree.path(file);
-            if (path.isPresent()) {
+            if (path.isPresent() && ManifestNames.text(path.get()).equals(Image.FILE)) {
+                keepImage(new Version(node.get(), path.get()));
+            } else if (path.isPresent()) {
                 boolean all = node.get().size() <= WHOLE;
                 long from = all ? 0 : offset;
                 long size = node.get().size();
@@ -253,6 +257,31 @@ public final class Quarantine implements OverwriteListener {
                 extents(new Version(node.get(), path.get()), from, to, all);
             }
         }
+    }
+
+    /**
+     * Parts of an image cannot be mounted, so all of it is saved, except for holes. The last extent
+     * is always saved, and so marks the end for a resync that was interrupted.
+     */
+    private void keepImage(Version of) throws IOException {
+        FileId file = of.node.id();
+        int number = number(of);
+        long last =
+                Math.ceilDiv(
+                                Objects.requireNonNull(open().manifest().kept().get(number)).size(),
+                                extentSize)
+                        - 1;
+        if (last < 0 || kept.contains(file.number(), file.generation(), last)) {
+            return;
+        }
+        try (TreeAccess.OpenFile image = tree.open(file, false)) {
+            for (long next = image.data(0) / extentSize;
+                    next < last;
+                    next = image.data((next + 1) * extentSize) / extentSize) {
+                extent(of, next);
+            }
+        }
+        extent(of, last);
     }
 
     private void keepAttributes(TreeAccess.Node node) throws IOException {

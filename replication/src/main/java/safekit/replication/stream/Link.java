@@ -11,6 +11,7 @@ import safekit.core.bytes.Refused;
 import safekit.core.wire.FrameReader;
 import safekit.core.wire.FrameType;
 import safekit.core.wire.FrameWriter;
+import safekit.linux.sys.ResourceLimits;
 
 /**
  * One connection to the other node, after its greeting. A thread reads frames from it. Frames are
@@ -68,8 +69,8 @@ public final class Link {
     private final FrameWriter writer;
     private final Outbox outbox;
     private final Compression compression = new Compression();
-private final boolean compresses;
-private ByteBuffer in;
+    private final boolean compresses;
+    private ByteBuffer in;
     private int smallReads;
 
     /** Buffers between the socket and arrays, one for each direction. */
@@ -102,7 +103,7 @@ private ByteBuffer in;
         this.traffic = traffic;
         this.frames = greeting.frames();
         this.writer = greeting.writer();
-this.compresses = greeting.compresses();
+        this.compresses = greeting.compresses();
         this.outbox = new Outbox(writer, packet);
         this.in = room(Buffers.USUAL);
         this.reads = Thread.ofPlatform().daemon().name(name + " reads").unstarted(this::read);
@@ -207,9 +208,15 @@ this.compresses = greeting.compresses();
         }
     }
 
+    /** Writes to an image wait for this thread, so it must not wait for them to free memory. */
+    private static void becomeIoFlusher() {
+        int _ = ResourceLimits.becomeIoFlusher(); // Refused without CAP_SYS_RESOURCE.
+    }
+
     // ---- reading
 
     private void read() {
+        becomeIoFlusher();
         String reason = "closed by the peer";
         try {
             boolean more = true;
@@ -233,7 +240,7 @@ this.compresses = greeting.compresses();
         in.flip();
         while (takeOne()) {
             boolean packed = frames.type() == FrameType.COMPRESSED;
-user.frame(this, frames, packed ? compression.decompress(frames, in) : in);
+            user.frame(this, frames, packed ? compression.decompress(frames, in) : in);
         }
         user.caughtUp(this);
     }
@@ -309,6 +316,7 @@ user.frame(this, frames, packed ? compression.decompress(frames, in) : in);
     }
 
     private void write() {
+        becomeIoFlusher();
         while (!closed.get()) {
             wanted = false;
             boolean ours = true;
@@ -353,9 +361,9 @@ user.frame(this, frames, packed ? compression.decompress(frames, in) : in);
             ByteBuffer some = outbox.take();
             if (some != null) {
                 if (compresses) {
-writer.compress(some, compression);
-}
-guard(some);
+                    writer.compress(some, compression);
+                }
+                guard(some);
                 write(some);
                 room = outbox.sent(some);
             }

@@ -26,6 +26,7 @@ import safekit.node.admin.handler.control.Transitions;
 import safekit.node.admin.handler.control.WaitHandlers;
 import safekit.node.admin.handler.data.AddressHandlers;
 import safekit.node.admin.handler.data.FarmHandlers;
+import safekit.node.admin.handler.data.ImageHandlers;
 import safekit.node.admin.handler.data.ModuleDataHandlers;
 import safekit.node.admin.handler.data.QuarantineHandlers;
 import safekit.node.admin.handler.draft.ClusterDraftHandlers;
@@ -191,6 +192,7 @@ record HandlerParts(
         new ResyncHandlers(modules, supervisor, records).register(handlers);
         new ComparisonHandlers(modules, supervisor.questions()).register(handlers);
         new ModuleDataHandlers(modules).register(handlers);
+        new ImageHandlers(modules).register(handlers);
         new FarmHandlers(modules, supervisor).register(handlers);
         new AddressHandlers(modules, supervisor).register(handlers);
         var quarantines = new QuarantineHandlers(services.home(), modules, supervisor);

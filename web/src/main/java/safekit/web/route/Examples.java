@@ -17,6 +17,7 @@ final class Examples {
                     Map.entry("fencing name", "bmc-password"),
                     Map.entry("acknowledge code", "HEARTBEAT_DOWN"),
                     Map.entry("unacknowledge code", "HEARTBEAT_DOWN"),
+                    Map.entry("image size", "50G"),
                     Map.entry("name", "nginx"),
                     Map.entry("resource", "custom.queue"),
                     Map.entry("value", "up"),

@@ -5,6 +5,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import safekit.core.config.module.replication.Image;
 import safekit.core.config.module.replication.Rfs;
 
 /**
@@ -16,6 +17,9 @@ public final class FilledTemplate {
     private static final Pattern RFS_END = Pattern.compile("( *)</rfs>");
     private static final Pattern COMMENT_OR_RFS =
             Pattern.compile("(?s)<!--.*?-->|<rfs(\\s[^>]*|)>");
+    private static final Pattern COMMENT_OR_REPLICATED =
+            Pattern.compile("(?s)<!--.*?-->|<replicated(\\s[^>]*)");
+    private static final Pattern IMAGE = Pattern.compile("\\s+image\\s*=\\s*([\"']).*?\\1");
     private static final Pattern COMMIT = Pattern.compile("\\s+commit\\s*=\\s*([\"'])(.*?)\\1");
     private static final Pattern VIP_INTERFACE =
             Pattern.compile(
@@ -75,6 +79,22 @@ public final class FilledTemplate {
                                                     end.group(1) + element + end.group()));
         }
         return text;
+    }
+
+    /** Gives each replicated directory an image of this size. */
+    public static String withImages(String xml, long bytes) {
+        return COMMENT_OR_REPLICATED
+                .matcher(xml)
+                .replaceAll(
+                        found ->
+                                Matcher.quoteReplacement(
+                                        found.group(1) == null
+                                                ? found.group()
+                                                : "<replicated image=\"%s\"%s"
+                                                        .formatted(
+                                                                Image.size(bytes),
+                                                                IMAGE.matcher(found.group(1))
+                                                                        .replaceFirst(""))));
     }
 
     /** The commit mode of the template; null if it replicates nothing. */

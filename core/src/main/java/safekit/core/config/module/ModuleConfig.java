@@ -61,6 +61,11 @@ public record ModuleConfig(
         return rfs == null ? List.of() : rfs.directories();
     }
 
+    /** The replicated directories that hold an image. */
+    public List<ReplicatedDirectory> images() {
+        return directories().stream().filter(ReplicatedDirectory::hasImage).toList();
+    }
+
     /**
      * What is replicated, as text: directories, exclusions and access lists. Two nodes replicate
      * the same when their texts are equal. Empty without {@code <rfs>}.

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -19,6 +20,7 @@ import safekit.core.message.Message;
 import safekit.core.mirror.Control;
 import safekit.core.mirror.Effect;
 import safekit.core.mirror.Event;
+import safekit.core.problem.Problem;
 import safekit.core.wire.Signal;
 import safekit.linux.clock.BootClock;
 import safekit.linux.fuse.FuseOptions;
@@ -50,6 +52,7 @@ public final class DirectoryReplication implements Replication {
     private final QuarantineOrders quarantines;
     private final ReplicatedDirectories served;
     private final DiskProbe probe;
+    private final Images images;
     private @Nullable ReplicationEngine engine;
     private final FuseOptions options;
     private final int directories;
@@ -83,6 +86,7 @@ public final class DirectoryReplication implements Replication {
                         new Quarantines(setup.home().quarantine()),
                         IntStream.range(0, directories).mapToObj(served::path).toList(),
                         journal);
+        images = new Images(setup.home(), rfs, served, journal);
         Files.deleteIfExists(setup.home().opened());
         if (tuple.get().guarded()) {
             served.fence();
@@ -295,6 +299,16 @@ public final class DirectoryReplication implements Replication {
     }
 
     @Override
+    public void unmountImages() throws IOException {
+        images.unmount();
+    }
+
+    @Override
+    public List<Problem> imageProblems() throws IOException {
+        return images.problems();
+    }
+
+    @Override
     public Optional<Figures> figures() {
         return Optional.of(engine().figures());
     }
@@ -327,6 +341,12 @@ public final class DirectoryReplication implements Replication {
                 engine()::sink,
                 options,
                 fault -> journal.trace("file system: " + fault, 0));
+        try {
+            images.mount();
+        } catch (IOException failed) {
+            unmount();
+            throw failed;
+        }
         served.watch(
                 rfs.timeouts().checkInterval(),
                 rfs.timeouts().check(),
@@ -339,6 +359,7 @@ public final class DirectoryReplication implements Replication {
      */
     @Override
     public void unmount() throws IOException {
+        images.unmount();
         served.unmount(() -> probe.pending().isPresent());
         if (!tuple.get().guarded()) {
             for (int i = 0; i < directories; i++) {

@@ -1,6 +1,7 @@
 package safekit.node.module.replication;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
@@ -8,6 +9,7 @@ import safekit.core.config.module.replication.Rfs;
 import safekit.core.generation.Tuple;
 import safekit.core.mirror.Effect;
 import safekit.core.mirror.Event;
+import safekit.core.problem.Problem;
 import safekit.node.setup.ModuleSetup;
 import safekit.replication.DiskProbe;
 import safekit.replication.settings.CopyProgress;
@@ -95,6 +97,14 @@ public interface Replication extends AutoCloseable {
 
     /** How far the reintegration is that this primary serves. Any thread may call it. */
     CopyProgress progress();
+
+    /** Unmounts only the images; {@link #mount} mounts them again. */
+    default void unmountImages() throws IOException {}
+
+    /** Any thread may call it, and it may wait for a disk. */
+    default List<Problem> imageProblems() throws IOException {
+        return List.of();
+    }
 
     /**
      * Begins to find the answer to a question. Returns why that is not possible; empty when it is.

@@ -76,6 +76,8 @@ public final class LocalFacts {
             facts.addAll(SetupChecks.of(module, config, probe.survivesReboot(home.module(module))));
             facts.addAll(
                     SetupChecks.ofNotifications(Files.exists(home.var().resolve(Spool.ENABLED))));
+            facts.addAll(SetupChecks.ofExports(config, VolumeFacts.nfsExports()));
+            probe.imageShortages(module).forEach(problem -> facts.add(new Fact.Risk(problem)));
             facts.addAll(DrillStore.risks(home.module(module), config));
         }
         Optional<Condition> after = condition(module);

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import safekit.core.local.LocalMessage.Request;
 import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
 import safekit.core.status.Condition;
 import safekit.node.admin.supervision.ClusterSight;
 import safekit.node.admin.supervision.ModuleCalls;
@@ -49,6 +51,13 @@ public final class ModuleProbe {
         return conditions.problems(sight.conditions()).stream()
                 .filter(each -> each.module().equals(module))
                 .filter(each -> each.impact().isImmediate())
+                .toList();
+    }
+
+    List<Problem> imageShortages(String module) {
+        var codes = Set.of(ProblemCode.IMAGE_NEARLY_FULL, ProblemCode.IMAGE_EXCEEDS_VOLUME);
+        return conditions.problems(sight.conditions()).stream()
+                .filter(each -> each.module().equals(module) && codes.contains(each.code()))
                 .toList();
     }
 

@@ -54,6 +54,18 @@ final class VolumeFacts {
         return facts;
     }
 
+    /** The configured and the active NFS exports. */
+    static String nfsExports() throws IOException {
+        var text = new StringBuilder();
+        for (Path file : List.of(Path.of("/etc/exports"), Path.of("/var/lib/nfs/etab"))) {
+            if (Files.isRegularFile(file)) {
+                text.append(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))
+                        .append('\n');
+            }
+        }
+        return text.toString();
+    }
+
     /** The mount points in fstab that are this directory or lie above it. */
     static Set<String> expectedMounts(String fstab, String directory) {
         return fstab.lines()

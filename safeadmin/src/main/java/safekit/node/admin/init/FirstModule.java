@@ -178,6 +178,9 @@ public record FirstModule(
         if (FilledTemplate.has(xml, "DIRECTORY")) {
             text = FilledTemplate.withDirectories(text, answers.directories());
         }
+        if (answers.given().containsKey(InitAnswers.IMAGE)) {
+            text = FilledTemplate.withImages(text, answers.imageBytes());
+        }
         if (answers.given().containsKey(InitAnswers.COMMIT)) {
             text = FilledTemplate.withCommit(text, answers.commit());
         }

@@ -18,6 +18,7 @@ import safekit.api.init.Question;
 import safekit.core.config.HostAddress;
 import safekit.core.config.IpAddress;
 import safekit.core.config.module.FilledTemplate;
+import safekit.core.config.module.replication.Image;
 import safekit.core.config.module.replication.Rfs;
 import safekit.core.init.TypedAnswers;
 import safekit.core.init.TypedAnswers.VirtualIp;
@@ -53,7 +54,9 @@ public record InitAnswers(
     /** An optional question. Without an answer, the template's mode stays. */
     static final String COMMIT = "commit";
 
-    private static final List<String> OPTIONAL = List.of(ArbiterQuestion.KEY, COMMIT);
+    static final String IMAGE = "image";
+
+    private static final List<String> OPTIONAL = List.of(ArbiterQuestion.KEY, COMMIT, IMAGE);
 
     /** An answer does not fit. It need not be the one that was being checked. */
     static final class Wrong extends Exception {
@@ -232,6 +235,20 @@ public record InitAnswers(
                 .toList();
     }
 
+    long imageBytes() throws CommandFailed {
+        if (FilledTemplate.commit(xml) == null) {
+            throw new CommandFailed(
+                    Code.INVALID_ARGUMENT, "this template replicates no directory: omit --image");
+        }
+        long bytes = Image.bytes(text(IMAGE));
+        if (bytes == 0) {
+            throw new CommandFailed(
+                    Code.INVALID_ARGUMENT,
+                    "--image needs %s, not '%s'".formatted(Image.SIZES, text(IMAGE)));
+        }
+        return bytes;
+    }
+
     /** The node that the answer {@code source} names. */
     String source(List<String> nodes) throws CommandFailed {
         String typed = text("source").strip();
@@ -263,6 +280,7 @@ public record InitAnswers(
                 case "services" -> checkOnAllNodes(InitOperations.SERVICES, services());
                 case "directory" -> checkDirectories();
                 case COMMIT -> commit();
+                case IMAGE -> imageBytes();
                 case "source" -> checkSource();
                 default -> throw new IllegalArgumentException("init has no question " + key);
             }

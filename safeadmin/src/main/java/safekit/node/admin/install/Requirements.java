@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.Finding;
 import safekit.core.config.Findings;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.User;
+import safekit.core.config.module.replication.Image;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.config.module.service.Mode;
 import safekit.core.script.Family;
@@ -100,6 +102,7 @@ public final class Requirements {
                 }
             }
         }
+        images(findings, config);
         MountTable mounts = MountTable.read();
         for (ReplicatedDirectory replicated : config.directories()) {
             Path directory = Path.of(replicated.directory());
@@ -151,6 +154,25 @@ public final class Requirements {
         return findings.inReadingOrder();
     }
 
+    private static void images(Findings findings, ModuleConfig config) {
+        for (ReplicatedDirectory image : config.images()) {
+            if (Stream.of("/usr/sbin", "/sbin")
+                    .noneMatch(each -> Files.isExecutable(Path.of(each, "e2fsck")))) {
+                findings.error(
+                        image.source().of("image"),
+                        "e2fsck is missing",
+                        "an image is checked before it is mounted",
+                        "install the package e2fsprogs");
+            } else if (Files.notExists(Path.of("/dev/loop-control"))) {
+                findings.error(
+                        image.source().of("image"),
+                        "this machine has no loop devices",
+                        "an image is mounted through one",
+                        "modprobe loop");
+            }
+        }
+    }
+
     /**
      * Checks that files in this directory can be replicated and used. A directory that the product
      * has mounted was checked before.
@@ -160,6 +182,13 @@ public final class Requirements {
         Mount top = MountTable.read().top(directory);
         if (top != null && top.type().equals(FuseMount.TYPE)) {
             return;
+        }
+        if (!replicated.hasImage() && Files.exists(directory.resolve(Image.FILE))) {
+            findings.error(
+                    replicated.source().of("dir"),
+                    "%s holds an image, but is configured without one".formatted(directory),
+                    "the application would not find its files",
+                    "put the attribute image back, or see images.md of the manual");
         }
         try (LowerTree tree = LowerTree.open(directory)) {
             for (String subvolume : ReplicatedSubvolumes.below(replicated, tree)) {

@@ -33,9 +33,20 @@ final class DirectoryReader {
         for (XmlElement notReplicated : reader.children("notreplicated")) {
             exclusions.add(exclusion(notReplicated));
         }
+        String image = reader.text("image", "");
+        long imageBytes = Image.bytes(image);
+        if (!image.isEmpty() && imageBytes == 0) {
+            reader.invalid("image", image, Image.SIZES, "");
+        } else if (imageBytes > 0 && !(mustExist.isEmpty() && exclusions.isEmpty())) {
+            findings.error(
+                    reader.placeOf("image"),
+                    "an image cannot have <tocheck> or <notreplicated>",
+                    "it is replicated as a whole",
+                    "remove these elements, or the attribute image");
+        }
         reader.finish();
         return new ReplicatedDirectory(
-                directory, !mode.isEmpty(), mustExist, exclusions, reader.source());
+                directory, !mode.isEmpty(), imageBytes, mustExist, exclusions, reader.source());
     }
 
     private String absolute(ElementReader reader) {

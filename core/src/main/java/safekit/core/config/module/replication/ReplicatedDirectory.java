@@ -8,16 +8,23 @@ import safekit.core.config.xml.Source;
  * {@code <replicated>}: an absolute directory without a slash at its end, what must exist in it
  * before replication starts, and what is left out. {@code readOnly} has no effect, because the
  * directories of a secondary are always read-only.
+ *
+ * @param imageBytes the initial size of its {@link Image}; 0 if it has none
  */
 public record ReplicatedDirectory(
         String directory,
         boolean readOnly,
+        long imageBytes,
         List<String> mustExist,
         List<Exclusion> exclusions,
         Source source) {
     public ReplicatedDirectory {
         mustExist = List.copyOf(mustExist);
         exclusions = List.copyOf(exclusions);
+    }
+
+    public boolean hasImage() {
+        return imageBytes > 0;
     }
 
     /**
@@ -38,7 +45,7 @@ public record ReplicatedDirectory(
                         .distinct()
                         .map(each -> "\0" + each)
                         .collect(Collectors.joining());
-        return directory + left;
+        return directory + left + (hasImage() ? "\0image" : "");
     }
 
     /** {@code <notreplicated>}: a part of the directory that is not replicated. */

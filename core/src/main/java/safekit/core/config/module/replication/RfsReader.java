@@ -50,10 +50,11 @@ public final class RfsReader {
                         flow == null ? null : new NetworkReader(findings).flow(flow),
                         directories,
                         reader.choice("async", Rfs.Acknowledgement.SECOND),
-                        reader.choice("commit", Rfs.Commit.WRITE),
+                        commit(reader, directories),
                         reader.onOff("acl", false),
                         reader.onOff("scripts", false),
-                        reader.onOff("writeback", false), reader.onOff("compression", false),
+                        reader.onOff("writeback", false),
+                        reader.onOff("compression", false),
                         reader.integer("nbremconn", 1, 1, 64),
                         reader.text("mountoversuffix", DEFAULT_SUFFIX),
                         sizes,
@@ -62,6 +63,15 @@ public final class RfsReader {
                         reader.source());
         reader.finish();
         return rfs;
+    }
+
+    /** The kernel caches the writes to an image anyway, so waiting for each would gain nothing. */
+    private static Rfs.Commit commit(ElementReader reader, List<ReplicatedDirectory> directories) {
+        Rfs.Commit chosen = reader.choice("commit", Rfs.Commit.WRITE);
+        boolean onlyImages =
+                !directories.isEmpty()
+                        && directories.stream().allMatch(ReplicatedDirectory::hasImage);
+        return onlyImages ? Rfs.Commit.SYNC : chosen;
     }
 
     private void windowsOnly(ElementReader reader) {

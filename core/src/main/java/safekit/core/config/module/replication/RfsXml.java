@@ -25,7 +25,8 @@ public final class RfsXml {
                         .set("async", rfs.async().word())
                         .setUnlessEmpty("commit", defaultCommit ? "" : rfs.commit().word())
                         .setOnOff("writeback", rfs.writeback())
-                        .setUnlessEmpty("compression", rfs.compression() ? "on" : "").setOnOff("scripts", rfs.scripts())
+                        .setUnlessEmpty("compression", rfs.compression() ? "on" : "")
+                        .setOnOff("scripts", rfs.scripts())
                         .set("nbremconn", rfs.connections())
                         .setUnlessZero("packetsize", rfs.sizes().configuredPacket())
                         .setUnlessZero("reipacketsize", rfs.sizes().configuredReintegration())
@@ -59,6 +60,9 @@ public final class RfsXml {
         XmlBuilder builder =
                 new XmlBuilder("replicated", directory.source())
                         .set("dir", directory.directory())
+                        .setUnlessEmpty(
+                                "image",
+                                directory.hasImage() ? Image.size(directory.imageBytes()) : "")
                         .setUnlessEmpty("mode", directory.readOnly() ? "read_only" : "");
         for (String path : directory.mustExist()) {
             builder.add(new XmlBuilder("tocheck", Source.NOWHERE).set("path", path).build());

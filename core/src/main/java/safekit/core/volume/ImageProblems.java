@@ -1,0 +1,69 @@
+package safekit.core.volume;
+
+import static safekit.core.problem.Text.phrase;
+
+import java.util.List;
+import safekit.core.config.module.replication.Image;
+import safekit.core.message.CommandText;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Impact;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.problem.Text;
+
+/** Decides what is wrong with the image of a replicated directory on this node. */
+public record ImageProblems(String module, String directory) {
+    private static final long LOW_PERCENT = 10;
+
+    /**
+     * Whether the volume can take the rest of the sparse image.
+     *
+     * @param unallocated the bytes of the image that take no space yet
+     */
+    public List<Problem> ofVolume(long unallocated, long free) {
+        return unallocated <= free
+                ? List.of()
+                : List.of(
+                        of(ProblemCode.IMAGE_EXCEEDS_VOLUME)
+                                .with("needed", unallocated >> 20)
+                                .with("free", free >> 20));
+    }
+
+    /** Whether the mounted image is running out of blocks or inodes. */
+    public List<Problem> ofSpace(long size, long free, long inodes, long freeInodes) {
+        Text shortage;
+        if (free < size / 100 * LOW_PERCENT) {
+            shortage = phrase("volume.lowSpace", free >> 20, size >> 20);
+        } else if (freeInodes < inodes / 100 * LOW_PERCENT) {
+            shortage = phrase("volume.lowInodes", freeInodes, inodes);
+        } else {
+            return List.of();
+        }
+        return List.of(
+                of(ProblemCode.IMAGE_NEARLY_FULL)
+                        .with("shortage", shortage)
+                        .fixedBy(command("grow " + Image.largerSize(size))));
+    }
+
+    public Problem failed() {
+        return of(ProblemCode.IMAGE_FAILED)
+                .with(Impact.NOT_SERVING)
+                .fixedBy(
+                        Fix.run("journalctl --no-pager -k -p warning"),
+                        Fix.run("safekit stopstart -m " + module));
+    }
+
+    public Problem originalsKept() {
+        return of(ProblemCode.IMAGE_ORIGINALS_KEPT).fixedBy(command("purge"));
+    }
+
+    private Fix command(String words) {
+        return Fix.run(
+                "safekit image %s --directory %s -m %s"
+                        .formatted(words, CommandText.shellWord(directory), module));
+    }
+
+    private Problem of(ProblemCode code) {
+        return code.here().in(module).about(directory);
+    }
+}
