@@ -25,6 +25,8 @@ final class Jobs {
             case "names" -> new Names(scale, replicas);
             case "tree" -> new Walks(scale);
             case "untar" -> new Untar(scale, replicas);
+            case "synced" -> new SyncedBatches(scale, new Untar(scale, replicas));
+            case "write4k_qemu" -> new VirtualDisk(scale);
             case "sqlite" -> new Inserts(scale);
             case "pgbench" -> new Pgbench(scale);
             default -> throw new IllegalArgumentException("no job " + name);

@@ -45,11 +45,15 @@ final class Untar implements Job {
     @Override
     public void turn(Path directory, Samples samples) throws IOException, InterruptedException {
         long begin = System.nanoTime();
-        Commands.run("tar", "-xf", archive.toString(), "-C", directory.toString());
+        extract(directory);
         replicas.await(directory);
         double seconds = (System.nanoTime() - begin) / 1e9;
         samples.add("untar", scale.files() / seconds);
         Commands.run("rm", "-r", directory.resolve("bench-tree").toString());
+    }
+
+    void extract(Path directory) throws IOException, InterruptedException {
+        Commands.run("tar", "-xf", archive.toString(), "-C", directory.toString());
     }
 
     @Override

@@ -27,12 +27,20 @@ final class Bed {
     /** The attributes of {@code <rfs>} for each module. */
     private static final Map<String, String> RFS =
             Map.of(
-                    Target.ALONE, "async='second'",
-                    Target.SECOND, "async='second'",
-                    Target.NONE, "async='none'",
-                    Target.WRITEBACK, "async='second' writeback='on'",
-                    Target.SYNC, "async='second' commit='sync'",
-                    Target.SYNC_WRITEBACK, "async='second' commit='sync' writeback='on'");
+                    Target.ALONE,
+                    "async='second'",
+                    Target.SECOND,
+                    "async='second'",
+                    Target.NONE,
+                    "async='none'",
+                    Target.WRITEBACK,
+                    "async='second' writeback='on'",
+                    Target.SYNC,
+                    "async='second' commit='sync'",
+                    Target.IMAGE,
+                    "async='second' commit='sync'",
+                    Target.SYNC_WRITEBACK,
+                    "async='second' commit='sync' writeback='on'");
 
     /**
      * Where node2's disk is mounted on node1, so that a job sees what the secondary has applied.
@@ -105,6 +113,9 @@ final class Bed {
         mirrors.add(mirror.alone());
         if (target.equals(Target.ALONE)) {
             targets.add(new Target(name, directory));
+        } else if (target.equals(Target.IMAGE)) {
+            mirror.joined();
+            targets.add(new Target(name, directory)); // The secondary's files are not visible.
         } else {
             mirror.joined();
             Path copy = host.disk().resolve(PEER_DISK).resolve(directory.getFileName());

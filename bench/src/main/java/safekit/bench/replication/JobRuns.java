@@ -63,7 +63,7 @@ public final class JobRuns {
 
     /** Whether the job only reads or writes a few files. */
     private static boolean isData(String job) {
-        return job.startsWith("write") || job.startsWith("read");
+        return job.startsWith("write") || job.startsWith("read") || job.equals("pgbench");
     }
 
     /** Measures how much memory the module's process needs when the kernel knows many files. */
@@ -78,6 +78,10 @@ public final class JobRuns {
     }
 
     private void measure(String job) {
+        if (job.equals(CpuTimes.JOB)) {
+            bed.mirrors.forEach(mirror -> CpuTimes.measure(report, mirror, bed.nodes(mirror)));
+            return;
+        }
         LabHost host = bed.pair.node1().host();
         List<Target> targets = able(job);
         List<String> names = targets.stream().map(Target::name).toList();

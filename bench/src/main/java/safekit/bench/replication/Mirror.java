@@ -22,6 +22,8 @@ public final class Mirror {
     private static final Duration RESYNC = Duration.ofMinutes(30);
     private static final String MAIN = "safekit.node.module.Main";
 
+    private static final int TICKS_PER_SECOND = 100;
+
     private final Release release;
     private final Pair pair;
     private final String name;
@@ -120,6 +122,15 @@ public final class Mirror {
         return pids.getFirst();
     }
 
+    /** The CPU time that the module's process has used on this node, in seconds. */
+    public double cpuSeconds(Node node) {
+        String ticks =
+                node.sh("awk '{ print $14 + $15 }' /proc/" + process(node) + "/stat")
+                        .orThrow()
+                        .out();
+        return Double.parseDouble(ticks) / TICKS_PER_SECOND;
+    }
+
     /** States and logs, for the report of a failure. */
     public String describe() {
         var text = new StringBuilder();
@@ -139,12 +150,12 @@ public final class Mirror {
            <heartbeat name="default"/>
            <heartbeat name="private" ident="flow"/>
           </heart>
-          <rfs %s><replicated dir="%s" mode="read_only"/></rfs>
+          <rfs %s><replicated dir="%s" %s/></rfs>
           <user/>
          </service>
         </safe>
         """
-                .formatted(rfs, directory());
+                .formatted(rfs, directory(), name.equals(Target.IMAGE) ? "image='8G'" : "");
     }
 
     private void order(Node node, String... words) {

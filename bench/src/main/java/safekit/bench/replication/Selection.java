@@ -22,6 +22,7 @@ public record Selection(List<String> jobs, List<String> targets) {
                     "write4k_direct",
                     "write4k_direct_8writers",
                     "write4k_direct_8writers_fsync",
+                    "write4k_qemu",
                     "write1m",
                     "read1m_cold",
                     "read1m_warm",
@@ -30,8 +31,10 @@ public record Selection(List<String> jobs, List<String> targets) {
                     "names",
                     "tree",
                     "untar",
+                    "synced",
                     "sqlite",
-                    "pgbench");
+                    "pgbench",
+                    CpuTimes.JOB);
 
     /**
      * Reads the two options, which are lists with commas. An empty list selects everything.

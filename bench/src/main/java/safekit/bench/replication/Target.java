@@ -33,14 +33,17 @@ record Target(String name, Path directory, @Nullable Path copy) {
     /** As {@link #SYNC}, but the kernel collects writes. */
     static final String SYNC_WRITEBACK = "sync_writeback";
 
+    /** As {@link #SYNC}, but the files are in an image. */
+    static final String IMAGE = "image";
+
     /** A GlusterFS volume with a replica on node2. */
     static final String GLUSTER = "gluster";
 
-    static final List<String> COMMIT_SYNC = List.of(SYNC, SYNC_WRITEBACK);
+    static final List<String> COMMIT_SYNC = List.of(SYNC, SYNC_WRITEBACK, IMAGE);
 
     /** The targets that are modules. */
     static final List<String> MODULES =
-            List.of(ALONE, SECOND, NONE, WRITEBACK, SYNC, SYNC_WRITEBACK);
+            List.of(ALONE, SECOND, NONE, WRITEBACK, SYNC, SYNC_WRITEBACK, IMAGE);
 
     static final List<String> ALL =
             List.of(
@@ -53,6 +56,7 @@ record Target(String name, Path directory, @Nullable Path copy) {
                     WRITEBACK,
                     SYNC,
                     SYNC_WRITEBACK,
+                    IMAGE,
                     GLUSTER);
 
     Target(String name, Path directory) {

@@ -1,6 +1,5 @@
 package safekit.bench.resync;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import safekit.bench.inside.Inside;
@@ -28,9 +27,9 @@ final class Field {
     final Pair pair;
     final Mirror mirror;
 
-    Field(Pair pair) {
+    Field(Pair pair, String module, int number) {
         this.pair = pair;
-        this.mirror = new Mirror(Release.of(pair), "resync", 2, "async='second'");
+        this.mirror = new Mirror(Release.of(pair), module, number, "async='second'");
     }
 
     Node other(Node node) {
@@ -56,6 +55,7 @@ final class Field {
         Wire wire = new Wire(node, lan());
         Peaks.reset(mirror, List.of(other(node)));
         begin(node, verb);
+        mirror.awaitSecond(node);
         mirror.becomes(node, READY);
         return measured(node, wire);
     }
@@ -73,7 +73,7 @@ final class Field {
                 Peaks.megabytes(mirror, node));
     }
 
-    private Lan lan() {
+    Lan lan() {
         return pair.lab().lans().get(FLOW);
     }
 
@@ -82,22 +82,16 @@ final class Field {
         String name = mirror.directory().getFileName().toString();
         String below = "below/" + name;
         String remove = "rm -rf " + below + "/* " + below + "/.[a-z]*";
-        node.sh("mkdir -p below && mount --bind . below && " + remove + " && umount below && sync")
-                .orThrow();
+        time(
+                node,
+                "mkdir -p below && mount --bind . below && " + remove + " && umount below && sync");
     }
 
-    /**
-     * Measures how many seconds `cp -a` of the replicated tree to another directory of the same
-     * disk takes, with a sync.
-     */
-    double copySeconds(Node node) {
-        Path copy = node.host().disk().resolve("copy");
-        String script = "cp -a " + mirror.directory() + " " + copy + " && sync -f " + copy;
+    /** Runs a shell command that must succeed, and returns how many seconds it took. */
+    double time(Node node, String script) {
         long begin = System.nanoTime();
-        run(node.host(), List.of("sh", "-c", script)).orThrow();
-        double seconds = (System.nanoTime() - begin) / 1e9;
-        run(node.host(), List.of("rm", "-rf", copy.toString())).orThrow();
-        return seconds;
+        run(node.host(), List.of("sh", "-ec", script)).orThrow();
+        return (System.nanoTime() - begin) / 1e9;
     }
 
     private static Outcome run(LabHost host, List<String> line) {

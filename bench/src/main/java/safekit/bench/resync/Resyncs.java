@@ -27,7 +27,7 @@ public final class Resyncs {
     /** Prepares a pair whose own module was never started. */
     public Resyncs(Report report, Pair pair, Amounts amounts) {
         this.report = report;
-        this.field = new Field(pair);
+        this.field = new Field(pair, "resync", 2);
         this.amounts = amounts;
     }
 
@@ -44,7 +44,7 @@ public final class Resyncs {
         cases.put("files_after_stop", this::filesAfterStop);
         cases.put("nothing_after_stop", this::nothingAfterStop);
         cases.put("equal_content", this::equalContent);
-        cases.put("everything", this::everything);
+
         cases.put("application", this::application);
         List<String> chosen =
                 cases.keySet().stream().filter(name -> name.startsWith(only)).toList();
@@ -141,18 +141,6 @@ public final class Resyncs {
         Node alone = alone();
         Measured one = field.resynchronise(field.other(alone), "second", "fullsync");
         figures("equal_content", one, total());
-    }
-
-    private void everything() {
-        Node alone = alone();
-        Node empty = field.other(alone);
-        double copied = field.copySeconds(alone);
-        field.wipe(empty);
-        Measured one = field.resynchronise(empty, "second", "fullsync");
-        figures("everything", one, total());
-        report.add(
-                Figure.median(
-                        "everything_against_cp", "s", List.of(one.seconds()), List.of(copied)));
     }
 
     /**

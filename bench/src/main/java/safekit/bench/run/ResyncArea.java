@@ -2,6 +2,7 @@ package safekit.bench.run;
 
 import safekit.bench.figures.Report;
 import safekit.bench.resync.Amounts;
+import safekit.bench.resync.FullResyncs;
 import safekit.bench.resync.Resyncs;
 import safekit.lab.product.Pair;
 
@@ -28,7 +29,13 @@ final class ResyncArea implements PairArea {
         Amounts amounts = request.quick() ? Amounts.QUICK : Amounts.FULL;
         report.remark("amounts: " + amounts);
         try (var _ = new Awake(report)) {
-            new Resyncs(report, pair, amounts).run(request.only());
+            boolean onlyFull = request.only().startsWith(FullResyncs.PREFIX);
+            if (onlyFull || request.only().isEmpty()) {
+                new FullResyncs(report, pair, amounts).run(request.only());
+            }
+            if (!onlyFull) {
+                new Resyncs(report, pair, amounts).run(request.only());
+            }
         }
     }
 }
