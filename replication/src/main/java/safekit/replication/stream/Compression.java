@@ -41,8 +41,9 @@ final class Compression implements FrameWriter.Compressor {
 
     /** Returns the buffer in which the frame's operations are until the next call. */
     ByteBuffer decompress(FrameReader frame, ByteBuffer in) throws Refused {
+        int offset = in.arrayOffset() + frame.from();
         int length = frame.to() - frame.from();
-        long size = length == 0 ? 0 : Zstd.getFrameContentSize(in.array(), frame.from(), length);
+        long size = length == 0 ? 0 : Zstd.getFrameContentSize(in.array(), offset, length);
         if (size <= 0 || size > Limits.FRAME) {
             throw new Refused(Refusal.Reason.MALFORMED, "a compressed frame has an invalid size");
         }
@@ -53,12 +54,7 @@ final class Compression implements FrameWriter.Compressor {
             frame.decompressed(
                     (int)
                             Zstd.decompressByteArray(
-                                    unpacked.array(),
-                                    0,
-                                    (int) size,
-                                    in.array(),
-                                    frame.from(),
-                                    length));
+                                    unpacked.array(), 0, (int) size, in.array(), offset, length));
         } catch (ZstdException e) {
             throw new Refused(
                     Refusal.Reason.MALFORMED, "a compressed frame is damaged: " + e.getMessage());
