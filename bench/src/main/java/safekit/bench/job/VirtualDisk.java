@@ -30,13 +30,9 @@ record VirtualDisk(Scale scale) implements Job {
         }
         for (String aio : List.of("threads", "native", "io_uring")) {
             String line =
-                    "qemu-img bench -w -f raw -t none -d 32 -s 4k --pattern=165 --flush-interval=256 -i %s -c %s -S %s \"$0\"";
-            String output =
-                    Commands.run(
-                            "sh",
-                            "-c",
-                            line.formatted(aio, WRITES, STEP),
-                            directory.resolve("disk").toString());
+                    "qemu-img bench -w -f raw -t none -d 32 -s 4k --pattern=165 --flush-interval=256 -i %s -c %s -S %s \"$0\""
+                            .formatted(aio, WRITES, STEP);
+            String output = Commands.run("sh", "-c", line, directory.resolve("disk").toString());
             Matcher seconds = SECONDS.matcher(output);
             if (!seconds.find()) {
                 throw new IOException("qemu-img printed no time: " + output);

@@ -18,9 +18,6 @@ public final class FullResyncs {
     /** The names of all cases begin with this. */
     public static final String PREFIX = "full";
 
-    private static final String RSYNCD =
-            "reverse lookup = no\n[copy]\npath = %s\nread only = no\nuid = 0\ngid = 0\n";
-
     private final Report report;
     private final Field field;
     private final Node primary;
@@ -39,8 +36,10 @@ public final class FullResyncs {
     public void run(String only) {
         field.time(
                 secondary,
-                "printf '%s' >rsyncd.conf; rsync --daemon --config=$PWD/rsyncd.conf </dev/null"
-                        .formatted(RSYNCD.formatted(secondary.host().disk())));
+"""
+printf '%s\\n' 'reverse lookup = no' '[copy]' "path = $PWD" 'read only = no' 'uid = 0' 'gid = 0' >rsyncd.conf
+rsync --daemon --config="$PWD/rsyncd.conf" </dev/null
+""");
         if ("full_large".startsWith(only)) {
             replaceData(() -> field.damage(primary, "fill", "large", amounts.large()));
             againstRsync("full_large", "MiB", amounts.large());
@@ -95,15 +94,14 @@ public final class FullResyncs {
 
     /** rsync reads beneath the mounts, as the resync does. */
     private double rsyncSeconds(String options) {
-        String line = "%s/private/bin/onvolume %s rsync %s %2$s/ %4$s::copy/rsynced";
-        return field.time(
-                        primary,
-                        line.formatted(
+        String line =
+                "%s/private/bin/onvolume %s rsync %s %2$s/ %4$s::copy/rsynced"
+                        .formatted(
                                 primary.safe(),
                                 field.mirror.directory(),
                                 options,
-                                secondary.host().address(field.lan())))
-                + field.time(secondary, "sync -f .");
+                                secondary.host().address(field.lan()));
+        return field.time(primary, line) + field.time(secondary, "sync -f .");
     }
 
     private void createDatabase() {
