@@ -103,6 +103,18 @@ test('the toast of a failed start quotes the script, until a start succeeds', as
   await node2.becomes('SECOND Ready');
 });
 
+test('a French problem keeps its English error message in the technical details', async ({ page }) => {
+  await node2.sh('echo nonsense >>$SAFE/web/conf/user.conf');
+  await openConsole(page, node1);
+  await page.goto(node1.url('/monitoring', 'fr'));
+  await expect(problemsOf(page)).toContainText('voir les détails techniques', SLOW);
+  await expect(problemsOf(page)).not.toContainText(ENGLISH);
+  await page.getByRole('button', { name: 'Détails techniques (en anglais)' }).first().click();
+  await expect(problemsOf(page).locator('samp')).toContainText('user.conf, line');
+  await review(page, 'diagnostics-french');
+  await node2.sh('sed -i /^nonsense/d $SAFE/web/conf/user.conf');
+});
+
 test('a failover is one problem, and remains in the notices and the timeline', async ({ page }) => {
   await openConsole(page, node2);
   await verdictIs(page, 'All is well.');

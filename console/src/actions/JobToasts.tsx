@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import type { Job } from '../api/jobs';
 import { useStatus } from '../live/hooks';
+import { Diagnostics } from '../ui/Diagnostics';
 import { JobProgress } from '../ui/JobProgress';
 import { capitalized, sentence } from '../ui/text';
 import { type Announcement, dismiss, forget, useAnnouncements } from './announcements';
@@ -84,9 +85,7 @@ function Failure({ job, report }: { job: Announcement; report: Job }) {
   return (
     <>
       {causes.map((each) => (
-        <p key={each.id}>
-          {sentence(each.title)} {each.cause}
-        </p>
+        <div key={each.id}><p>{sentence(each.title)} {each.cause}</p><Diagnostics text={each.diagnostics} /></div>
       ))}
       {causes.length === 0 &&
         error.map((text) => (

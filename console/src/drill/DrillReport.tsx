@@ -5,6 +5,7 @@ import { Remedies } from '../actions/Remedies';
 import type { Schema } from '../api/types';
 import { DataTable } from '../module/DataTable';
 import { Fact, Facts } from '../module/Fact';
+import { Diagnostics } from '../ui/Diagnostics';
 import { ProblemCode } from '../ui/ProblemCode';
 import { sentence } from '../ui/text';
 import { Time } from '../ui/Time';
@@ -45,6 +46,7 @@ export function DrillReport({ report }: { report: Report }) {
           title={sentence(failure.what)}
         >
           <p>{failure.cause}</p>
+<Diagnostics text={failure.diagnostics} />
           {failure.steps.length > 0 && <Remedies steps={failure.steps} />}
           <p>
             <ProblemCode code={failure.code} manual={failure.manual} />

@@ -6,6 +6,7 @@ import { api, result } from '../api/client';
 import type { Schema } from '../api/types';
 import { useLiveQuery } from '../live/hooks';
 import { languageQuery } from '../locales/query';
+import { Diagnostics } from '../ui/Diagnostics';
 import { ProblemCode } from '../ui/ProblemCode';
 import { sentence } from '../ui/text';
 import { Time } from '../ui/Time';
@@ -71,7 +72,7 @@ function Findings({ results, time }: { results: Finding[]; time: number }) {
           {t('health.checked')} <Time at={time} />
         </p>
       </div>
-      {[...errors, ...warnings].map(({ level, check, node, what, remedy, steps, code, manual }) => (
+      {[...errors, ...warnings].map(({ level, check, node, what, remedy, steps, code, manual, diagnostics }) => (
         <Alert
           key={`${check} ${node} ${what}`}
           variant={level === 'error' ? 'danger' : 'warning'}
@@ -81,6 +82,7 @@ function Findings({ results, time }: { results: Finding[]; time: number }) {
           title={sentence(what)}
         >
           {remedy && <p>{sentence(remedy)}</p>}
+<Diagnostics text={diagnostics} />
           {steps.length > 0 && <Remedies steps={steps} />}
           {code && manual && (
             <p>

@@ -4,6 +4,7 @@ import { memo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Acknowledge } from '../actions/Acknowledge';
 import { Remedies } from '../actions/Remedies';
+import { Diagnostics } from '../ui/Diagnostics';
 import { ProblemCode } from '../ui/ProblemCode';
 import { capitalized, sentence } from '../ui/text';
 import { Time } from '../ui/Time';
@@ -78,6 +79,7 @@ function Details({ matter, group, isStale }: { matter: Matter; group: Group; isS
   return (
     <>
       {matter.cause && <p>{matter.cause}</p>}
+<Diagnostics text={matter.diagnostics} />
       <div className="sk-subtle">
         <ProblemCode code={matter.code} manual={matter.manual} /> {t('problems.since')}{' '}
         <Time at={matter.since} />

@@ -1,5 +1,6 @@
 package safekit.cli;
 
+import java.util.HashSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.fail;
@@ -58,24 +59,19 @@ class CommandsPageTest {
     private static String table(Group group) {
         var table =
                 new StringBuilder(
-                        "\n| command | role | what it does | example |\n|---|---|---|---|\n");
+                        "\n| command | role | what it does |\n|---|---|---|\n");
+var explained = new HashSet<String>();
         for (Operation<?> command : Commands.in(group)) {
             var syntax = new Syntax(command);
             var text = new StringBuilder(prose(syntax.paragraph()));
             for (Parameter<?> each : syntax.shownParameters()) {
-                if (!Syntax.isCommon(each) && !Syntax.explanation(each).isEmpty()) {
-                    text.append("<br>").append(asCode(Syntax.written(each))).append(": ");
-                    text.append(prose(Syntax.explanation(each)));
-                }
-            }
-            String example =
-                    command.examples().isEmpty()
-                            ? ""
-                            : asCode(command.examples().getFirst().command());
-            table.append(
-                    "| %s | %s | %s | %s |\n"
-                            .formatted(
-                                    asCode(syntax.brief()), command.role().title(), text, example));
+                String explanation = Syntax.explanation(each);
+String line = asCode(Syntax.written(each)) + ": " + prose(explanation);
+if (!Syntax.isCommon(each) && !explanation.isEmpty() && explained.add(line)) {
+ text.append("<br>").append(line);
+}}
+String form = syntax.brief().replace(" [-o text|json]", "");
+table.append("| %s | %s | %s |\n".formatted(asCode(form), command.role().title(), text));
         }
         return table.append('\n').toString();
     }

@@ -169,7 +169,7 @@ public record ClusterStatus(
             String since,
             String manual,
             @Nullable String causedBy,
-            boolean expected) {
+            boolean expected, @Nullable String diagnostics) {
         ProblemPayload toPayload() {
             return new ProblemPayload(
                     severity,
@@ -286,7 +286,7 @@ public record ClusterStatus(
                 Instant.ofEpochSecond(problem.since()).toString(),
                 problem.code().manual(),
                 verdict.causeOf(problem).map(Problem::id).orElse(null),
-                verdict.isExpected(problem, nowSeconds));
+                verdict.isExpected(problem, nowSeconds), problem.diagnostics(language));
     }
 
     private static @Nullable Suspended suspension(Problem problem) {

@@ -1,5 +1,6 @@
 package safekit.core.problem;
 
+import java.util.stream.Stream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -12,12 +13,15 @@ import java.util.regex.Pattern;
 /**
  * A catalog of texts. Rendering never fails, because a module process must not end over a message:
  * an unknown key or parameter is shown by its name.
+ *
+ * <p>Error messages and log lines exist only in English. A translation keeps them out of its
+ * sentences with the placeholder <code>{name!}</code>, and they are presented separately.
  */
 public enum Language {
     ENGLISH("en", Locale.ROOT),
     FRENCH("fr", Locale.FRENCH);
 
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)(\\?)?}( ?)");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)([?!])?}( ?)");
     private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
     private final String tag;
@@ -57,8 +61,31 @@ public enum Language {
         if (value == null) {
             return isOptional(place) ? "" : place.group();
         }
-        String words = render(value);
+        String words = render(isDiagnostic(place, value) ? Text.phrase("diagnostics") : value);
         return words.isEmpty() && isOptional(place) ? "" : words + place.group(3);
+    }
+
+    /** The untranslated texts that {@link #render} leaves out. */
+    Stream<String> diagnostics(String key, Map<String, Text> values) {
+        return PLACEHOLDER
+                .matcher(has(key) ? catalog().getString(key) : "")
+                .results()
+                .flatMap(
+                        place -> {
+                            Text value = values.getOrDefault(place.group(1), Text.empty());
+                            return isDiagnostic(place, value)
+                                    ? Stream.of(render(value))
+                                    : diagnostics(value);
+                        });
+    }
+
+    private Stream<String> diagnostics(Text text) {
+        return switch (text) {
+            case Text.Literal _, Text.Amount _ -> Stream.empty();
+            case Text.Phrase(String key, List<Text> arguments) ->
+                    diagnostics(key, numbered(arguments));
+            case Text.Joined joined -> joined.items().stream().flatMap(this::diagnostics);
+        };
     }
 
     /** Whether the catalog has this key and all its phrases, and no required value is missing. */
@@ -94,7 +121,13 @@ public enum Language {
     }
 
     private static boolean isOptional(MatchResult place) {
-        return place.group(2) != null;
+        return "?".equals(place.group(2));
+    }
+
+    private static boolean isDiagnostic(MatchResult place, Text value) {
+        return "!".equals(place.group(2))
+                && value instanceof Text.Literal(String words)
+                && !words.isEmpty();
     }
 
     private static Map<String, Text> numbered(List<Text> arguments) {

@@ -1,5 +1,7 @@
 package safekit.core.problem;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -128,6 +130,15 @@ public record Problem(
 
     public String cause() {
         return cause(Language.ENGLISH);
+    }
+
+    /** The English error messages that a translation refers to, one per line; null without any. */
+    public @Nullable String diagnostics(Language language) {
+        String lines =
+                Stream.of(".what", ".cause")
+                        .flatMap(part -> language.diagnostics(code + part, values()))
+                        .collect(Collectors.joining("\n"));
+        return lines.isEmpty() ? null : lines.replace(REPORTER, node());
     }
 
     /** {@link #what}, with the name of the module. */

@@ -28,7 +28,7 @@ class ProblemCodecTest {
         Problem received = parse(ProblemCodec.print(SENT));
         assertThat(received).isEqualTo(SENT);
         assertThat(received.reportedBy("node1").what(Language.FRENCH))
-                .isEqualTo("le checker tcp.a;b%3B échoue sur node1 : « a b  $1{item} et 7 »");
+                .isEqualTo("le checker tcp.a;b%3B échoue sur node1 : a b  $1{item} et 7");
     }
 
     @Test
