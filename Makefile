@@ -26,7 +26,7 @@ checkout = rm -rf target/before && git clone -q . target/before && git -C target
 # Java compiles for speed here, as it does in use.
 LONG_LAB := mvn -B -pl lab test -Pacceptance -Dlab.java.options=
 
-.PHONY: help test test-all prepare-demo prepare-test prepare-packages unit check formatted lint format sim dist packages check-packages test-packages test-rpm test-month test-vms test-selinux test-images try-packages lab stories screenshot compatibility mixed-versions demo bench soak endurance days classes clean
+.PHONY: help test test-all prepare-demo prepare-test prepare-packages unit check formatted lint format sim dist packages check-packages test-packages test-rpm test-month test-applications test-vms test-selinux test-images try-packages lab stories screenshot compatibility mixed-versions demo bench soak endurance days classes clean
 
 help:
 	@echo "make test     unit tests, the main acceptance tests and the main stories, then the time of each class"
@@ -43,6 +43,7 @@ help:
 	@echo "make test-rpm  rpm installs, upgrades and removes the .rpm on two hosts with systemd"
 	@echo "make test-packages  check-packages, a short pass of try-packages, and services under systemd"
 	@echo "make test-month  an administrator's first month with Debian's applications on two hosts with systemd"
+	@echo "make test-applications  each template with its application through failovers: TEMPLATES=redis, DEB=file"
 	@echo "make test-vms  PostgreSQL through power-offs and other faults on guests with their own kernel: RELEASES='12 13', SCENARIOS=fencing, VMS_POWER_OFFS=10, DEB=file"
 	@echo "make try-packages  installs, upgrades and removes them on two hosts with systemd"
 	@echo "make lab      acceptance tests on lab hosts: TEST=MirrorTest for one class, SEED and ACTS for AdministratorTest"
@@ -115,6 +116,10 @@ test-month: packages
 	packaging/prepare try-packages
 	packaging/trial/healthcheck target/packages/*.deb
 	packaging/trial/month target/packages/*.deb
+
+test-applications: $(if $(DEB),,packages)
+	for purpose in test try-packages applications vms; do packaging/prepare $$purpose || exit; done
+	packaging/applications/run $(or $(DEB),target/packages/*.deb) $(TEMPLATES)
 
 test-vms: $(if $(DEB),,packages)
 	packaging/prepare vms

@@ -71,7 +71,7 @@ boot() { # host
             echo $BASHPID >"$group/cgroup.procs"
         done
         # shellcheck disable=SC2086 # one word for each option
-        SYSTEMD_SECCOMP=0 SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1 SYSTEMD_NSPAWN_API_VFS_WRITABLE=yes \
+        SYSTEMD_SECCOMP=0 SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1 SYSTEMD_NSPAWN_API_VFS_WRITABLE=${writable:-yes} \
             exec nsenter --net="/run/netns/$net" systemd-nspawn --register=no --keep-unit \
             --network-bridge=br0 --bind=/dev/fuse --bind=/sys/fs/fuse --capability=all \
             --console=read-only ${TRIAL_NSPAWN_OPTIONS:-} -D "$hosts/$1" -M "$1" -b
@@ -118,7 +118,7 @@ copy_image() { # directory
     mkdir "$1"
     tar -C "$image" --exclude=./usr --exclude='*.deb' --numeric-owner -c . | tar -C "$1" --numeric-owner -x
     cp -al "$image/usr" "$1/usr"
-    ln "$image"/var/cache/apt/archives/*.deb "$1/var/cache/apt/archives"
+    find "$image/var/cache/apt/archives" -name '*.deb' -exec ln -t "$1/var/cache/apt/archives" {} +
 }
 # Makes the network and the files of both hosts, below $hosts/node1 and $hosts/node2. Of the applications
 # only the named services start at boot. The packages go to /root/old.deb and /root/new.deb.

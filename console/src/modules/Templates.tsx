@@ -16,12 +16,16 @@ import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api, result } from '../api/client';
+import type { Job } from '../api/jobs';
 import { apiUrl } from '../api/urls';
 import { download } from '../ui/download';
 import { ErrorAlert } from '../ui/ErrorAlert';
 import { Loaded } from '../ui/Loaded';
 import { InstallDialog, type Template } from './InstallDialog';
 import { baseName, type NodeModules } from './installed';
+import { SetupDialog } from './SetupDialog';
+import { SetupResult } from './SetupResult';
+import { refreshModules } from './useInstalled';
 
 const CATEGORIES = ['generic', 'published', 'backup', 'other', 'demo'] as const;
 const MODES = ['mirror', 'farm', 'light'] as const;
@@ -34,11 +38,14 @@ function categoryOf({ category }: Template) {
 export function Templates(props: { nodes: NodeModules[]; connected: string }) {
   const { t } = useTranslation('modules');
   const [dialog, setDialog] = useState<{ template?: Template }>();
-  const query = useQuery({
+  const [toSetUp, setUp] = useState<Template>();
+const [created, setCreated] = useState<Job>();
+const query = useQuery({
     queryKey: ['modules-page', 'templates'],
     queryFn: () => result(api().GET('/templates')),
   });
-  return (
+  if (created) { return <SetupResult job={created} connected={props.connected} onClose={() => setCreated(undefined)} />; }
+return (
     <Stack hasGutter>
       <Flex justifyContent={{ default: 'justifyContentSpaceBetween' }} gap={{ default: 'gapSm' }}>
         <p>{t('templates.introduction')}</p>
@@ -59,7 +66,7 @@ export function Templates(props: { nodes: NodeModules[]; connected: string }) {
                     <TemplateCard
                       key={template.name}
                       template={template}
-                      onChoose={() => setDialog({ template })}
+                      onChoose={() => setDialog({ template })} onSetUp={() => setUp(template)}
                     />
                   ))}
                 </Gallery>
@@ -68,12 +75,16 @@ export function Templates(props: { nodes: NodeModules[]; connected: string }) {
           })
         }
       </Loaded>
-      {dialog && <InstallDialog {...props} {...dialog} onClose={() => setDialog(undefined)} />}
+      {toSetUp && <SetupDialog template={toSetUp} connected={props.connected} onCreated={(job) => { setCreated(job); void refreshModules(); }} onClose={() => setUp(undefined)} />}
+{dialog && <InstallDialog {...props} {...dialog} onClose={() => setDialog(undefined)} />}
     </Stack>
   );
 }
 
-function TemplateCard({ template, onChoose }: { template: Template; onChoose: () => void }) {
+function TemplateCard(props: { template: Template; onChoose: () => void; onSetUp: () => void }) {
+const { template, onChoose, onSetUp } = props;
+// A backup has its answers already.
+const title = template.backup ? undefined : template.title;
   const { t } = useTranslation('modules');
   const name = baseName(template.name);
   const mode = MODES.find((each) => each === template.mode);
@@ -84,7 +95,7 @@ function TemplateCard({ template, onChoose }: { template: Template; onChoose: ()
   return (
     <Card isCompact className="sk-template" data-template={template.name}>
       <CardTitle component="h3">
-        {name} {mode && <Label isCompact>{t(`templates.mode.${mode}`)}</Label>}
+        {title ?? name} {mode && <Label isCompact>{t(`templates.mode.${mode}`)}</Label>}
       </CardTitle>
       <CardBody>
         {template.error ? t('templates.unreadable', template) : template.description}
@@ -92,9 +103,8 @@ function TemplateCard({ template, onChoose }: { template: Template; onChoose: ()
       </CardBody>
       <CardFooter>
         <Flex gap={{ default: 'gapSm' }}>
-          <Button
-            variant="secondary"
-            isDisabled={Boolean(template.error)}
+          {title && <Button variant="secondary" aria-label={t('setup.title', { title })} onClick={onSetUp}>{t('setup.open')}</Button>}
+<Button variant={title ? 'link' : 'secondary'} isDisabled={Boolean(template.error)}
             aria-label={t('configureModule', { module: name })}
             onClick={onChoose}
           >

@@ -1,17 +1,16 @@
 <!DOCTYPE safe>
-<!-- MariaDB on a mirror. -->
 <safe>
-  <!-- MariaDB. The system must not start it by itself: systemctl disable mariadb -->
   <!-- Address that clients use; it follows the primary. -->
   <macro name="VIRTUAL_IP" value="10.1.0.126"/>
   <!-- A second MariaDB on these nodes needs another port and another socket. -->
   <macro name="PORT" value="3306"/>
   <macro name="SOCKET" value="/run/mysqld/mysqld.sock"/>
-  <!-- Directory of the database (mariadb-install-db makes it). Its configuration stays in /etc:
-       keep it the same on both nodes. -->
+  <!-- The data directory. Replicate the configuration in /etc too, or keep it the same on both nodes. -->
   <macro name="DIRECTORY" value="/srv/mariadb"/>
   <!-- User that MariaDB runs as, with the same number on both nodes. -->
   <macro name="DATABASE_USER" value="mysql"/>
+  <!-- The distribution's unit, which systemd must not start while the module is configured. -->
+  <macro name="REPLACES" value=""/>
   <service mode="mirror" boot="on">
     <heart>
       <heartbeat name="default"></heartbeat>
@@ -45,6 +44,7 @@
       <var name="DATABASE_USER" value="%DATABASE_USER%"/>
       <var name="PORT" value="%PORT%"/>
       <var name="SOCKET" value="%SOCKET%"/>
+      <var name="REPLACES" value="%REPLACES%"/>
     </user>
   </service>
 </safe>

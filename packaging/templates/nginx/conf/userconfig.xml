@@ -1,12 +1,12 @@
 <!DOCTYPE safe>
-<!-- nginx on a load-balanced farm. -->
 <safe>
-  <!-- nginx on each node. The system must not start it by itself: systemctl disable nginx -->
   <!-- Address that clients use; all nodes have it. -->
   <macro name="VIRTUAL_IP" value="10.1.0.126"/>
   <macro name="PORT" value="80"/>
   <!-- The same on all nodes, like the pages that it names. -->
   <macro name="CONFIGURATION" value="/etc/nginx/nginx.conf"/>
+  <!-- The distribution's unit, which systemd must not start while the module is configured. -->
+  <macro name="REPLACES" value=""/>
   <service mode="farm" boot="on">
     <farm>
       <!-- The lan of the virtual address is among them. -->
@@ -36,6 +36,7 @@
     <!-- An answer that takes longer is cut off when nginx is stopped. -->
     <user nicestoptimeout="30s">
       <var name="CONFIGURATION" value="%CONFIGURATION%"/>
+      <var name="REPLACES" value="%REPLACES%"/>
     </user>
     <check>
       <tcp ident="nginx" when="both" action="stopstart">

@@ -1,14 +1,18 @@
 <!DOCTYPE safe>
-<!-- PostgreSQL on a mirror. -->
 <safe>
-  <!-- PostgreSQL. The system must not start it by itself: systemctl disable postgresql -->
   <!-- Address that clients use; it follows the primary. -->
   <macro name="VIRTUAL_IP" value="10.1.0.126"/>
   <macro name="PORT" value="5432"/>
-  <!-- Directory of the database with its configuration (initdb makes both). -->
+  <!-- The data directory. -->
   <macro name="DIRECTORY" value="/srv/postgresql"/>
+  <!-- The directory of postgresql.conf, if that is not the data directory. Replicate it too. -->
+  <macro name="CONFIGURATION" value=""/>
+  <!-- The major version that a node must have before it gets the data. -->
+  <macro name="VERSION" value=""/>
   <!-- User that PostgreSQL runs as, with the same number on both nodes. -->
   <macro name="DATABASE_USER" value="postgres"/>
+  <!-- The distribution's unit, which systemd must not start while the module is configured. -->
+  <macro name="REPLACES" value=""/>
   <service mode="mirror" boot="on">
     <heart>
       <heartbeat name="default"></heartbeat>
@@ -39,7 +43,10 @@
     <user>
       <var name="DIRECTORY" value="%DIRECTORY%"/>
       <var name="DATABASE_USER" value="%DATABASE_USER%"/>
+      <var name="CONFIGURATION" value="%CONFIGURATION%"/>
+      <var name="VERSION" value="%VERSION%"/>
       <var name="PORT" value="%PORT%"/>
+      <var name="REPLACES" value="%REPLACES%"/>
     </user>
     <check>
       <tcp ident="postgresql" when="prim" action="restart">

@@ -1,5 +1,8 @@
 package safekit.cli;
 
+import safekit.api.catalog.InitOperations;
+import org.jspecify.annotations.Nullable;
+import safekit.api.init.Question;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.Console;
@@ -25,8 +28,10 @@ final class Questions {
     /** The answer that returns to the previous question. */
     private static final String BACK = "<";
 
-    /** The words of a request that are no answers. */
-    private static final Set<String> NOT_REPEATED = Set.of("text", "pid", "yes");
+    private static final String PASSWORD = InitOperations.PASSWORD.key();
+
+/** The words of a request that are no answers, or are secret. */
+    private static final Set<String> NOT_REPEATED = Set.of("text", "pid", "yes", PASSWORD);
 
     private final Path socket;
     private final BufferedReader input =
@@ -85,7 +90,7 @@ final class Questions {
             System.out.print(
                     question[3] + question[1] + (usual.isEmpty() ? ": " : " [" + usual + "]: "));
             System.out.flush();
-            String line = input.readLine();
+            String line = terminal && asked.equals(PASSWORD) ? readPassword() : input.readLine();
             if (line == null) {
                 System.out.println(made ? usual : "");
             }
@@ -98,13 +103,17 @@ final class Questions {
             if (line != null && line.strip().equals(BACK) && !made) {
                 answers.pollLastEntry();
                 asked = "";
-            } else {
+            } else if (line != null && asked.equals(PASSWORD)) { answers.put(asked, line); } else {
                 answers.put(asked, line == null || line.isBlank() ? usual : line.strip());
             }
         }
     }
 
-    /** The request with the answers, which count more than its options. */
+    private static @Nullable String readPassword() {
+return Optional.ofNullable(System.console()).map(Console::readPassword).map(String::new).orElse(null);
+}
+
+/** The request with the answers, which count more than its options. */
     private Request with(Request request, List<String> more) {
         var words = new ArrayList<>(request.arguments());
         words.removeIf(word -> answers.containsKey(word.split("=", 2)[0]));
@@ -118,14 +127,12 @@ final class Questions {
         var line = new StringBuilder("safekit init");
         for (String word : request.arguments().subList(1, request.arguments().size())) {
             String[] pair = word.split("=", 2);
-            if (!NOT_REPEATED.contains(pair[0])) {
-                line.append(
-                        switch (pair[0]) {
-                            case "file" -> " ";
-                            case "module" -> " -m ";
-                            default -> " --" + pair[0] + " ";
-                        });
-                line.append(CommandText.shellWord(pair[1].replace('\n', ' ')));
+            if (pair[0].equals(InitOperations.SETTINGS.key())) {
+pair[1].lines().forEach(each -> line.append(" --set " + CommandText.shellWord(each)));
+} else if (!NOT_REPEATED.contains(pair[0])) {
+String option = pair[0].equals("file") ? "" : " " + Question.option(pair[0]);
+line.append(option.endsWith("=") ? option : option + " ");
+line.append(CommandText.shellWord(pair[1].replace('\n', ' ')));
             }
         }
         return line.toString();

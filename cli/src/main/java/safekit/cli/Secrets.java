@@ -76,7 +76,8 @@ final class Secrets {
      * @param words the {@code key=value} words of the request
      */
     @Nullable Parameter<?> missing(List<String> words) {
-        if (options.isEmpty() || isGiven(options.getFirst(), words)) {
+        // Whether init needs a password depends on the template, so its dialog asks.
+if (options.isEmpty() || operation.name().equals("init") || operation.name().equals("init verify") || isGiven(options.getFirst(), words)) {
             return null;
         }
         Parameter<?> first = options.getFirst();

@@ -11,8 +11,9 @@ import safekit.api.Result;
  * @param question what the dialog asks next; null when it has no more questions
  * @param notes lines for the administrator, such as the commands that start the module
  * @param declined the administrator has answered the confirmation with no
+ * @param connection the command with which a client connects once the module runs, if the template knows it
  */
-public record InitOutcome(@Nullable Question question, List<String> notes, boolean declined)
+public record InitOutcome(@Nullable Question question, List<String> notes, boolean declined, @Nullable String connection)
         implements Result {
     /**
      * The exit code that stands for a question. The output is then one line each for its key, its
@@ -22,19 +23,24 @@ public record InitOutcome(@Nullable Question question, List<String> notes, boole
     public static final int ASKS = 4;
 
     public static InitOutcome finished(List<String> notes) {
-        return new InitOutcome(null, notes, false);
+        return new InitOutcome(null, notes, false, null);
     }
 
     public static InitOutcome asking(Question question, List<String> notes) {
-        return new InitOutcome(question, notes, false);
+        return new InitOutcome(question, notes, false, null);
     }
 
-    @Override
+    public InitOutcome withConnection(String command) {
+return new InitOutcome(question, notes, declined, command.isEmpty() ? null : command);
+}
+
+@Override
     public void print(Printer out) {
         if (question != null) {
-            out.line(question.key() + "\n" + question.text() + "\n" + question.defaultAnswer());
+            out.line(question.key() + "\n" + question.prompt() + "\n" + question.defaultAnswer());
         }
         notes.forEach(out::line);
+if (connection != null) { out.line("Then connect with:"); out.line("    " + connection); }
         if (declined) {
             out.errorLine("Nothing was changed.");
         }

@@ -77,13 +77,16 @@ public final class TypedAnswers {
      */
     public static List<String> directories(String answer) {
         return Arrays.stream(answer.strip().split("[,\\s]+(?=[\"']?/)", -1))
-                .map(each -> unquoted(each).replaceAll("/+", "/").replaceFirst("(?<=.)/$", ""))
+                .map(each -> path(unquoted(each)))
                 .filter(each -> !each.isEmpty())
                 .distinct()
                 .toList();
     }
 
-    private static String unquoted(String text) {
+    /** A path without redundant slashes. */
+static String path(String text) { return text.replaceAll("/+", "/").replaceFirst("(?<=.)/$", ""); }
+
+static String unquoted(String text) {
         return text.strip().replaceFirst("^([\"'])(.*)\\1$", "$2");
     }
 }

@@ -109,7 +109,11 @@ final class ApplicationFailures {
         }
     }
 
-    private List<Problem> open() {
+    /** A custom checker gives its reason in the resource reason.IDENT. */
+private Text error(String resource) {
+ return resource.startsWith("custom.") ? Text.of(parts.board().value(resource.replaceFirst("custom", "reason"))) : errors.getOrDefault(resource, Text.empty()); }
+
+private List<Problem> open() {
         Stream<Problem> checkers =
                 failing.stream()
                         .map(
@@ -117,7 +121,7 @@ final class ApplicationFailures {
                                         ApplicationProblems.checkerDown(
                                                 parts.home().name(),
                                                 resource,
-                                                errors.getOrDefault(resource, Text.empty())));
+                                                error(resource)));
         return Stream.concat(Stream.ofNullable(missingProcess), checkers)
                 .map(each -> each.with("restarts", parts.maxLoop().restarts()))
                 .toList();

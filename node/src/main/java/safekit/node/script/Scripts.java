@@ -79,7 +79,7 @@ public final class Scripts {
     }
 
     /** The environment variables of scripts beside those of the daemon. */
-    private static Map<String, String> environment(ModuleHome home, @Nullable User user) {
+    public static Map<String, String> environment(ModuleHome home, @Nullable User user) {
         var all = new TreeMap<String, String>();
         if (user != null) {
             user.variables().forEach(variable -> all.put(variable.name(), variable.value()));

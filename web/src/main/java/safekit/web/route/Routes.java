@@ -43,6 +43,7 @@ public final class Routes {
             GET    /module-ids                            | module listid
             GET    /ports                                 | module getports
             POST   /init                                  | init | yes=on
+            POST   /init/questions                        | init questions
             GET    /modules                               | module list
             POST   /modules                               | module install
             GET    /modules/{module}                      | state

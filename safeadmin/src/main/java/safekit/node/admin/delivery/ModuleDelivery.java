@@ -69,7 +69,7 @@ public final class ModuleDelivery {
     /** Skips nodes that are offline. They catch up later ({@link MissedConfigurations}). */
     public ExportedModule deliver(List<String> nodes, String module, Call call)
             throws IOException, CommandFailed {
-        return run(nodes, module, call, node -> nodes.size() > 1 && isOffline.test(node));
+        return run(nodes, module, call, node -> nodes.size() > 1 && isOffline.test(node), () -> {});
     }
 
     /** All nodes of the cluster except the module's arbiter, which is what {@code "*"} means. */
@@ -91,17 +91,24 @@ public final class ModuleDelivery {
     /** Like {@link #deliver}, but fails unless every node answers. */
     public ExportedModule deliverToAll(List<String> nodes, String module, Call call)
             throws IOException, CommandFailed {
-        return run(nodes, module, call, _ -> false);
+        return run(nodes, module, call, _ -> false, () -> {});
     }
 
-    private ExportedModule run(
-            List<String> nodes, String module, Call call, Predicate<String> maySkip)
+    /** Like {@link #deliverToAll}, with work to do between checking and applying. */
+public ExportedModule deliverNew(List<String> nodes, String module, Call call, Preparation preparation) throws IOException, CommandFailed {
+return run(nodes, module, call, _ -> false, preparation); }
+
+/** Runs once all nodes have accepted a configuration. If it fails, none applies it. */
+public interface Preparation { void run() throws IOException, CommandFailed; }
+
+private ExportedModule run(
+            List<String> nodes, String module, Call call, Predicate<String> maySkip, Preparation preparation)
             throws IOException, CommandFailed {
         var sessions = new NodeSession.Opener(home, cluster.required(), here, call.caller().user());
         var modules = new Modules(home);
         Delivery.Content content =
                 Delivery.Content.of(home, modules, modules.required(module), call.environment());
-        try (var run = new Run(nodes, module, content, sessions, call)) {
+        try (var run = new Run(nodes, module, content, sessions, call, preparation)) {
             if (content.mirror() && nodes.size() > 2) {
                 throw new CommandFailed(
                                 Problem.Code.INVALID_ARGUMENT,
@@ -162,15 +169,15 @@ public final class ModuleDelivery {
         private final Map<String, NodeSession> open = new HashMap<>();
         private final Map<String, DeliverySteps> steps = new HashMap<>();
         private final Set<String> begun = new HashSet<>();
-        private long highestKnown;
+        private final Preparation preparation; private boolean isPrepared;
+private long highestKnown;
         private long version;
 
         Run(
                 List<String> nodes,
                 String module,
                 Delivery.Content content,
-                NodeSession.Opener sessions,
-                Call call) {
+                NodeSession.Opener sessions, Call call, Preparation preparation) { this.preparation = preparation;
             this.nodes = nodes;
             this.content = content;
             this.sessions = sessions;
@@ -262,13 +269,19 @@ public final class ModuleDelivery {
                                     node,
                                     () -> on.propose(request, version, sender, nodes, content));
                 }
-                case APPLY -> !isRecipient || cancellable(node, on::apply);
+                case APPLY -> !isRecipient || (prepare() && cancellable(node, on::apply));
                 case END -> on.end();
                 case UNDO -> !begun.contains(node) || on.undo();
             };
         }
 
-        /**
+        private boolean prepare() {
+ try { if (!isPrepared) { preparation.run(); isPrepared = true; } }
+ catch (IOException | CommandFailed failed) { call.warn("Error: " + failed.getMessage()); }
+ return isPrepared;
+}
+
+/**
          * Runs a step in which a script may hang. If the job is cancelled, this closes the session,
          * which makes the node kill the script, and opens a new one for the rollback.
          */

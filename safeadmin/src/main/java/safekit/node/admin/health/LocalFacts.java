@@ -1,5 +1,6 @@
 package safekit.node.admin.health;
 
+import safekit.node.admin.install.SetupScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -54,7 +55,7 @@ public final class LocalFacts {
     }
 
     /**
-     * @param full whether to include the facts that can only lead to warnings
+     * @param full whether to include the facts that are costly, or can only lead to warnings
      */
     public List<Fact> collect(String module, boolean full) throws IOException, CommandFailed {
         ModuleConfig config = modules.active(module);
@@ -111,7 +112,7 @@ public final class LocalFacts {
         var topics = new EnumMap<Topic, Callable<List<Fact>>>(Topic.class);
         // Status already explains a module that does not run.
         if (isReady(state) || (full && isIn(state, ModuleState.STOP))) {
-            topics.put(Topic.REQUIREMENTS, () -> requirements(module, config));
+            topics.put(Topic.REQUIREMENTS, () -> requirements(module, config, full));
         }
         topics.put(Topic.VOLUMES, () -> eachDirectory(config, VolumeFacts::of));
         topics.put(Topic.OWNERS, () -> eachDirectory(config, OwnerSample::of));
@@ -161,9 +162,10 @@ public final class LocalFacts {
         }
     }
 
-    private static List<Fact> requirements(ModuleHome module, ModuleConfig config)
+    private static List<Fact> requirements(ModuleHome module, ModuleConfig config, boolean full)
             throws IOException {
         String unmet = Requirements.unmet(module, config);
+if (unmet.isEmpty() && full) { unmet = SetupScript.unmet(module, config); }
         return unmet.isEmpty() ? List.of() : List.of(new Fact.StartObstacle(unmet));
     }
 

@@ -26,7 +26,7 @@ record ArbiterQuestion(InitAnswers answers) {
                         .filter(node -> !node.equals(peer) && !node.equals(cluster.ownNode()))
                         .findFirst()
                         .orElse(NONE);
-        return new Question(
+        return Question.required(
                 KEY, "Arbiter that prevents split brain (a third node, or none)", suggestion);
     }
 

@@ -1,5 +1,14 @@
 package safekit.node.admin.init;
 
+import safekit.core.config.module.replication.ReplicatedDirectory;
+import java.util.Objects;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.ModuleReader;
+import safekit.node.admin.install.Template;
+import java.util.Map;
+import safekit.core.config.Parsed;
+import safekit.core.init.TemplateValues;
+import safekit.core.init.TemplateParameter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,8 +64,18 @@ public record FirstModule(
                 given.put(pair[0], pair[1]);
             }
         }
-        String xml = new Installation(home, new Modules(home)).template(template(call));
-        return new InitAnswers(home, clusters, here, call.caller().user(), given, xml);
+        Map<String, String> all = TemplateValues.withSettings(given, settings(call));
+Template template = new Installation(home, new Modules(home)).template(template(call));
+return new InitAnswers(home, clusters, here, call.caller().user(), all, TemplateQuestions.discover(home, template, all));
+}
+
+private static List<String> settings(Call call) throws CommandFailed {
+List<String> settings = Objects.requireNonNullElse(call.find(InitOperations.SETTINGS), List.of());
+for (String each : settings) {
+ if (!each.contains("=")) { throw new CommandFailed(Code.INVALID_ARGUMENT, "--set needs NAME=VALUE, not '%s'".formatted(each)); }
+ if (each.strip().startsWith(TemplateParameter.PASSWORD + "=")) { throw new CommandFailed(Code.INVALID_ARGUMENT, "the values of --set are logged: choose another password, and give it with --password"); }
+}
+return settings;
     }
 
     private static String template(Call call) throws CommandFailed {
@@ -89,21 +108,30 @@ public record FirstModule(
         }
         String module = answers.text("module");
         List<String> nodes = answers.nodes(cluster);
-        try (NodeSession own = NodeSession.here(here, call.caller().user())) {
+requireLocalSource(answers, cluster, call);
+try (NodeSession own = NodeSession.here(here, call.caller().user())) {
             install(own, answers, cluster, call);
             // The module exists now, so what the health check finds does not fail the command.
             var healthcheck =
                     MonitoringOperations.HEALTHCHECK.arguments().with(Common.MODULE, module);
             int _ = own.ask(call.request(healthcheck), NodeSession.relay(call));
         }
-        return InitOutcome.finished(nextSteps(module, nodes, answers, call));
-    }
+        InitOutcome outcome = InitOutcome.finished(nextSteps(module, nodes, answers, call));
+return call.has(InitOperations.DIALOG) ? outcome : outcome.withConnection(answers.template().connection()); }
+
+/** The first resync from another node would replace what the template creates here. */
+private static void requireLocalSource(InitAnswers answers, Cluster cluster, Call call) throws CommandFailed {
+ if (answers.mirror() && call.has(InitOperations.SOURCE) && call.has(InitOperations.PASSWORD)) {
+  String source = answers.source(answers.nodes(cluster));
+  if (!source.equals(cluster.ownNode())) { throw new CommandFailed(Code.INVALID_ARGUMENT, "the application's user is created where init runs: run it on the source node, " + source); }
+ }
+}
 
     private static void requireComplete(InitAnswers answers, Call call) throws CommandFailed {
         List<Question> unanswered = answers.unanswered();
         if (!unanswered.isEmpty()) {
             Question missing = unanswered.getFirst();
-            String option = missing.key().equals("module") ? "-m" : "--" + missing.key();
+            String option = Question.option(missing.key());
             throw new CommandFailed(Code.INVALID_ARGUMENT, "init needs " + option)
                     .because(missing.text());
         }
@@ -129,8 +157,7 @@ public record FirstModule(
                 ArbiterChange.forget(sessions, arbiter, module, call);
             }
             DurableFile.write(home.module(module).userconfig(), xml);
-            createDirectories(nodes, cluster, answers.directories(), call);
-            var _ = delivery.deliverToAll(nodes, module, call);
+            createDirectories(nodes, cluster, directories(answers, xml), call); var _ = delivery.deliverNew(nodes, module, call, () -> answers.template().create(module, call));
         } catch (IOException | CommandFailed failed) {
             call.warn("The module %s is removed again, because:".formatted(module));
             var uninstall = ModuleOperations.UNINSTALL.arguments().with(Common.MODULE, module);
@@ -144,22 +171,23 @@ public record FirstModule(
         }
     }
 
-    private void createDirectories(
+    private static List<String> directories(InitAnswers answers, String xml) {
+ Parsed<ModuleConfig> parsed = ModuleReader.read("", xml, Map.of());
+ return answers.template().isDeclared() && parsed.isUsable() ? parsed.usable().directories().stream().map(ReplicatedDirectory::directory).toList() : answers.directories();
+}
+
+private void createDirectories(
             List<String> nodes, Cluster cluster, List<String> directories, Call call)
             throws IOException, CommandFailed {
         var sessions = new NodeSession.Opener(home, cluster, here, call.caller().user());
         for (String node : nodes) {
-            if (!sessions.isHere(node)) {
-                try (NodeSession session = sessions.open(node)) {
+            try (NodeSession session = sessions.open(node)) {
                     for (String directory : directories) {
                         var create =
                                 InitOperations.CREATE_DIRECTORY
                                         .arguments()
                                         .with(InitOperations.DIRECTORY, directory);
-                        InitAnswers.callOn(node, session, call.request(create));
-                    }
-                }
-            }
+                        InitAnswers.callOn(node, session, call.request(create)); } }
         }
     }
 
@@ -184,7 +212,8 @@ public record FirstModule(
         if (answers.given().containsKey(InitAnswers.COMMIT)) {
             text = FilledTemplate.withCommit(text, answers.commit());
         }
-        List<Lan> shared =
+        text = answers.template().values().fill(text);
+List<Lan> shared =
                 cluster.config().lans().stream()
                         .filter(lan -> nodes.stream().allMatch(node -> lan.node(node) != null))
                         .toList();

@@ -1,5 +1,6 @@
 package safekit.node.admin.init;
 
+import safekit.core.init.TemplateParameter;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -38,15 +39,14 @@ import safekit.node.local.Answer;
  *
  * @param here runs a command on this node
  * @param given the answers as they were typed, by the names of their options
- * @param xml the userconfig.xml of the template
+ 
  */
 public record InitAnswers(
         Home home,
         ClusterCommands clusters,
         Answer.Handler here,
         String user,
-        Map<String, String> given,
-        String xml) {
+        Map<String, String> given, TemplateQuestions template) {
 
     /** The questions that determine on which nodes the later answers are checked. */
     private static final Set<String> SELECT_NODES = Set.of("node", "code", "peer");
@@ -83,8 +83,9 @@ public record InitAnswers(
         return given.getOrDefault(key, "");
     }
 
-    boolean mirror() {
-        return xml.contains("mode=\"mirror\"");
+    String xml() { return template.source().userconfig(); }
+
+boolean mirror() { return xml().contains("mode=\"mirror\"");
     }
 
     /** The questions for this template and this cluster, in the order in which they are asked. */
@@ -92,33 +93,24 @@ public record InitAnswers(
         var questions = new ArrayList<Question>();
         if (needsCluster()) {
             questions.add(
-                    new Question(
+                    Question.required(
                             "node",
                             "Address of the other server, on which you have run safekit cluster invite",
                             ""));
-            questions.add(new Question("code", "The code that it shows", ""));
+            questions.add(Question.required("code", "The code that it shows", ""));
         }
-        questions.add(new Question("module", "Name of the new module", "app"));
+        questions.add(Question.required("module", "Name of the new module", "app"));
         if (mirror()
                 && clusters.current() != null
                 && clusters.required().config().nodes().size() > 2) {
-            questions.add(new Question("peer", "The other node of the mirror", ""));
+            questions.add(Question.required("peer", "The other node of the mirror", ""));
             questions.add(new ArbiterQuestion(this).question());
         }
-        if (FilledTemplate.has(xml, "VIRTUAL_IP")) {
-            questions.add(new Question("ip", "Virtual IP address (must be unused)", ""));
-        }
-        if (FilledTemplate.has(xml, "DIRECTORY")) {
-            questions.add(new Question("directory", "Directories to replicate", ""));
-        }
-        if (FilledTemplate.has(xml, "SERVICES")) {
-            questions.add(new Question("services", "systemd services of the application", ""));
-        }
-        Rfs.Commit commit = FilledTemplate.commit(xml);
-        if (commit != null) {
-            String text =
+        questions.addAll(template.questions());
+Rfs.Commit commit = FilledTemplate.commit(xml());
+        if (commit != null && !template.isDeclared()) { String text =
                     "Wait for the secondary at each write, or only at each sync (for databases)";
-            questions.add(new Question(COMMIT, text, commit.word()));
+            questions.add(Question.required(COMMIT, text, commit.word()));
         }
         return questions;
     }
@@ -126,18 +118,24 @@ public record InitAnswers(
     /** The required questions that have no answer yet. */
     List<Question> unanswered() throws CommandFailed {
         return unansweredWithOptional().stream()
-                .filter(each -> !OPTIONAL.contains(each.key()))
+                .filter(each -> !OPTIONAL.contains(each.key()) && !template.hasDefault(each))
                 .toList();
     }
 
-    List<Question> unansweredWithOptional() throws CommandFailed {
-        return questions().stream().filter(each -> !given.containsKey(each.key())).toList();
+    /** A script that pipes its answers in expects only the required questions and the directory. */
+List<Question> unansweredByScript() throws CommandFailed {
+List<Question> required = unanswered();
+return unansweredWithOptional().stream().filter(each -> required.contains(each) || each.key().equals("directory")).toList(); }
+
+List<Question> unansweredWithOptional() throws CommandFailed {
+        return questions().stream().filter(each -> !given.containsKey(each.key())).filter(each -> each.use() != TemplateParameter.Use.ADVANCED).toList();
     }
 
     /** The keys of the answers that have to be checked. */
     List<String> keys() throws CommandFailed {
         var keys = new ArrayList<>(questions().stream().map(Question::key).toList());
         keys.removeAll(OPTIONAL);
+for (String key : given.keySet()) { if (key.startsWith(TemplateParameter.PREFIX) && !keys.contains(key)) { keys.add(key); } }
         OPTIONAL.stream().filter(given::containsKey).forEach(keys::add);
         if (mirror() && given.containsKey("source")) {
             keys.add("source");
@@ -169,15 +167,15 @@ public record InitAnswers(
     }
 
     List<String> directories() {
-        return TypedAnswers.directories(text("directory"));
+        return TypedAnswers.directories(template.values().value(TemplateParameter.DIRECTORY));
     }
 
     String services() {
-        return String.join(", ", TypedAnswers.services(text("services")));
+        return String.join(", ", TypedAnswers.services(template.values().value(TemplateParameter.SERVICES)));
     }
 
     Rfs.Commit commit() throws CommandFailed {
-        if (FilledTemplate.commit(xml) == null) {
+        if (FilledTemplate.commit(xml()) == null) {
             throw new CommandFailed(
                     Code.INVALID_ARGUMENT, "this template replicates no directory: omit --commit");
         }
@@ -236,7 +234,7 @@ public record InitAnswers(
     }
 
     long imageBytes() throws CommandFailed {
-        if (FilledTemplate.commit(xml) == null) {
+        if (FilledTemplate.commit(xml()) == null) {
             throw new CommandFailed(
                     Code.INVALID_ARGUMENT, "this template replicates no directory: omit --image");
         }
@@ -282,7 +280,8 @@ public record InitAnswers(
                 case COMMIT -> commit();
                 case IMAGE -> imageBytes();
                 case "source" -> checkSource();
-                default -> throw new IllegalArgumentException("init has no question " + key);
+                case "password" -> template.check(TemplateParameter.PASSWORD);
+default -> template.check(key.substring(TemplateParameter.PREFIX.length()));
             }
         } catch (CommandFailed wrong) {
             throw new Wrong(key, wrong.sentence());
@@ -359,7 +358,7 @@ public record InitAnswers(
             throws IOException, CommandFailed, Wrong {
         Arguments<Done> check = InitOperations.CHECK_HERE.arguments().with(parameter, value);
         try (NodeSession session = NodeSession.here(here, user)) {
-            String _ = session.call(request(check));
+            String _ = session.call(request(check.with(InitOperations.MAY_BE_MISSING, template.isDeclared())));
         }
         Request elsewhere = request(check.with(InitOperations.MAY_BE_MISSING, true));
         if (needsCluster()) {

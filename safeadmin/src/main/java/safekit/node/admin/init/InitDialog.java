@@ -1,5 +1,6 @@
 package safekit.node.admin.init;
 
+import java.io.IOException;
 import java.util.List;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
@@ -16,21 +17,20 @@ import safekit.node.admin.operation.Call;
 public record InitDialog(InitAnswers answers, Call call) {
     private static final String CONFIRMATION = InitOperations.CONFIRMATION.key();
 
-    public InitOutcome step() throws CommandFailed {
+    public InitOutcome step() throws IOException, CommandFailed {
         String asked = call.text(InitOperations.ASKED);
         if (call.has(InitOperations.CREATED)) {
-            return answers.mirror()
-                    ? new SourceQuestion(answers, call).step(asked)
-                    : InitOutcome.finished(List.of());
+            InitOutcome outcome = answers.mirror() ? new SourceQuestion(answers, call).step(asked) : InitOutcome.finished(List.of());
+return outcome.question() == null ? outcome.withConnection(answers.template().connection()) : outcome;
         }
         if (asked.equals(CONFIRMATION)) {
             return confirmation(call.text(InitOperations.CONFIRMATION));
         }
-        // A script that pipes its answers in may not expect the optional questions.
+        
         List<Question> unanswered =
                 call.has(InitOperations.TERMINAL)
                         ? answers.unansweredWithOptional()
-                        : answers.unanswered();
+                        : answers.unansweredByScript();
         boolean confirmed = call.has(InitOperations.CONFIRMATION);
         List<String> typed = List.of(call.text(InitOperations.TYPED).split(",", -1));
         try {
@@ -52,7 +52,7 @@ public record InitDialog(InitAnswers answers, Call call) {
 
     private InitOutcome confirmation(String typed) {
         if (TypedAnswers.isNo(typed)) {
-            return new InitOutcome(null, List.of(), true);
+            return new InitOutcome(null, List.of(), true, null);
         }
         if (TypedAnswers.isYes(typed)) {
             return InitOutcome.finished(List.of());
@@ -65,7 +65,7 @@ public record InitDialog(InitAnswers answers, Call call) {
         String text =
                 "Make the module %s on its nodes? It is not started yet"
                         .formatted(answers.text("module"));
-        return InitOutcome.asking(new Question(CONFIRMATION, text, "yes"), List.of());
+        return InitOutcome.asking(Question.required(CONFIRMATION, text, "yes"), List.of());
     }
 
     private InitOutcome askAgain(InitAnswers.Wrong wrong) throws CommandFailed {

@@ -74,7 +74,7 @@ final class SourceQuestion {
      */
     InitOutcome step(String asked) throws CommandFailed {
         var question =
-                new Question(
+                Question.required(
                         KEY,
                         "Source node, whose data is copied to the other one",
                         start.defaultSource());

@@ -89,9 +89,9 @@ public final class Installation {
         return new Installed(chosen, archive, isBackup, found.size() > 1, warnings);
     }
 
-    /** The userconfig.xml in a {@code .safe} file, which is searched as {@link #install} does. */
-    public String template(String file) throws IOException, CommandFailed {
-        return Templates.userconfig(find(file).getFirst());
+    /** A {@code .safe} file, which is searched as {@link #install} does. */
+    public Template template(String file) throws IOException, CommandFailed {
+        return Template.read(find(file).getFirst());
     }
 
     /**

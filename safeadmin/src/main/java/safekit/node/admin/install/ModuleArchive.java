@@ -1,5 +1,6 @@
 package safekit.node.admin.install;
 
+import org.jspecify.annotations.Nullable;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
@@ -83,18 +84,16 @@ final class ModuleArchive {
 
     /** The content of the archive's userconfig.xml. */
     static byte[] userconfig(Path archive) throws IOException, CommandFailed {
-        try (ZipFile zip = open(archive)) {
-            for (ZipEntry entry : Collections.list(zip.entries())) {
-                if (name(entry, archive).equals(USERCONFIG)) {
-                    var bytes = new ByteArrayOutputStream();
-                    long _ = copy(zip, entry, bytes, LARGEST_USERCONFIG);
-                    return bytes.toByteArray();
-                }
-            }
-        }
-        throw new CommandFailed(
-                Problem.Code.INVALID_CONFIGURATION, archive + " holds no " + USERCONFIG);
-    }
+byte[] content = file(archive, USERCONFIG);
+if (content == null) { throw new CommandFailed(Problem.Code.INVALID_CONFIGURATION, archive + " holds no " + USERCONFIG); }
+return content;
+}
+
+/** The content of one of its files; null if there is no such file. */
+static byte @Nullable [] file(Path archive, Path file) throws IOException, CommandFailed {
+try (ZipFile zip = open(archive)) { for (ZipEntry entry : Collections.list(zip.entries())) { if (name(entry, archive).equals(file)) { var bytes = new ByteArrayOutputStream(); long _ = copy(zip, entry, bytes, LARGEST_USERCONFIG); return bytes.toByteArray(); } } }
+return null;
+}
 
     /** Fails if an upload unpacks to more than 64 MiB. The sizes that it declares may be wrong. */
     static void checkUpload(Path archive) throws IOException, CommandFailed {

@@ -1,5 +1,6 @@
 package safekit.node.admin.install;
 
+import safekit.core.init.TemplateDeclaration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,12 +45,12 @@ public record Templates(Home home) {
         String directory = name.getName(0).toString();
         String category = CATEGORIES.contains(directory) ? directory : "other";
         try {
-            String xml = userconfig(file);
+            Template template = Template.read(file); String xml = template.userconfig(); TemplateDeclaration declared = template.declaration();
             return new TemplateList.Template(
-                    name.toString(), mode(xml), isBackup(file), null, category, description(xml));
+                    name.toString(), mode(xml), isBackup(file), null, category, declared.isImplicit() ? description(xml) : declared.description(), declared.isImplicit() ? null : declared.title());
         } catch (CommandFailed | IOException e) {
             return new TemplateList.Template(
-                    name.toString(), null, isBackup(file), e.getMessage(), category, null);
+                    name.toString(), null, isBackup(file), e.getMessage(), category, null, null);
         }
     }
 
@@ -82,17 +83,7 @@ public record Templates(Home home) {
         return config.mode().name().toLowerCase(Locale.ROOT);
     }
 
-    /** The text of the userconfig.xml in a {@code .safe} file. */
-    static String userconfig(Path archive) throws IOException, CommandFailed {
-        Parsed<String> text =
-                XmlBytes.decode(
-                        archive + ": conf/userconfig.xml", ModuleArchive.userconfig(archive));
-        if (!text.isUsable()) {
-            throw new CommandFailed(
-                    Problem.Code.INVALID_CONFIGURATION, text.findings().getFirst().text());
-        }
-        return text.usable();
-    }
+    
 
     /** The files whose path ends with this name, with or without its suffix; backups last. */
     List<Path> named(String name) throws IOException {

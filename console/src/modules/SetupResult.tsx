@@ -1,0 +1,34 @@
+import { Alert, Button, Flex, Stack } from '@patternfly/react-core';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'react-router';
+import type { Job } from '../api/jobs';
+import type { Schema } from '../api/types';
+import { Command } from '../ui/Command';
+import { JobProgress } from '../ui/JobProgress';
+import { StartOffer } from '../wizard/StartOffer';
+
+/** What is left to do once a module has been created from the catalog. */
+export function SetupResult(props: { job: Job; connected: string; onClose: () => void }) {
+  const { t } = useTranslation('modules');
+  const { module } = props.job.job;
+  const { connection } = props.job.result as Schema<'InitOutcome'>;
+  return (
+    <Stack hasGutter>
+      <Alert variant="success" isInline component="h2" title={t('setup.created', { module })}>
+        {t('setup.source', { node: props.connected })}
+      </Alert>
+      <JobProgress job={props.job} />
+      <StartOffer module={module} />
+      {connection && (
+        <div role="group" aria-label={t('setup.connect')}>
+          <p>{t('setup.connect')}</p>
+          <Command text={connection} />
+        </div>
+      )}
+      <Flex>
+        <Link to="/monitoring">{t('setup.monitor')}</Link>
+        <Button variant="link" onClick={props.onClose}>{t('setup.back')}</Button>
+      </Flex>
+    </Stack>
+  );
+}

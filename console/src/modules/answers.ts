@@ -1,0 +1,46 @@
+import type { Schema } from '../api/types';
+import { commandLine } from '../ui/Command';
+
+export type Question = Schema<'InitQuestions'>['questions'][number];
+
+/** What the user has typed, by the keys of the questions. The node fills in the defaults. */
+export type Answers = Record<string, string>;
+
+const SETTING = 'set.';
+
+function settingsOf(answers: Answers): string[] {
+  return Object.entries(answers)
+    .filter(([key]) => key.startsWith(SETTING))
+    .map(([key, value]) => `${key.slice(SETTING.length)}=${value}`);
+}
+
+/** The answers on which questions and defaults can depend. */
+export function questionsRequest(template: string, answers: Answers) {
+  const { ip, directory } = answers;
+  return {
+    template,
+    directory: directory ? [directory] : undefined,
+    set: [...settingsOf(answers), ...(ip ? [`VIRTUAL_IP=${ip}`] : [])],
+  };
+}
+
+/** Leaves out the answers to questions that no longer apply. */
+export function applicable(answers: Answers, questions: Question[]): Answers {
+  return Object.fromEntries(
+    Object.entries(answers).filter(([key]) => questions.some((each) => each.key === key)),
+  );
+}
+
+export function initRequest(template: string, answers: Answers) {
+  const { module, node, code, peer, arbiter, ip, services, password } = answers;
+  const options = { module, node, code, peer, arbiter, ip, services, password };
+  return { ...questionsRequest(template, answers), ...options, set: settingsOf(answers) };
+}
+
+export function initCommand(template: string, answers: Answers): string {
+  const options = Object.entries(answers)
+    .filter(([key]) => !key.startsWith(SETTING))
+    .flatMap(([key, value]) => [key === 'module' ? '-m' : `--${key}`, key === 'password' ? '-' : value]);
+  const settings = settingsOf(answers).flatMap((each) => ['--set', each]);
+  return commandLine('safekit', 'init', template, ...options, ...settings, '--yes');
+}

@@ -1,0 +1,160 @@
+# shellcheck shell=bash disable=SC2154 # hosts.sh sets the variables
+# What all scenarios share. The scenario NAME creates the module NAME, and consists of these functions:
+#   NAME_init       creates the module on node1
+#   NAME_write N    a client stores the number, and succeeds if that was acknowledged
+#   NAME_read       a client prints the stored numbers
+#   NAME_check, NAME_drill, NAME_faults    optional: further checks, another drill, further failures
+. packaging/trial/hosts.sh
+for file in packaging/applications/scenarios/*.sh; do
+    # shellcheck source=/dev/null
+    . "$file"
+done
+password="it's a \"\$secret\\ é"
+# shellcheck disable=SC2034 # for hosts.sh: libvirt and Docker must not tune the machine's kernel
+writable=network TRIAL_NSPAWN_OPTIONS="--bind=$hosts/cloud:/cloud"
+helpers=()
+
+root_file_system() {
+    local packages="mariadb-server redis-server apache2 nginx mosquitto mosquitto-clients samba samba-vfs-modules smbclient"
+    packages+=" podman crun docker.io docker-compose iptables busybox-static resource-agents psmisc"
+    packages+=" libvirt-daemon-system qemu-system-x86 qemu-utils libxml2-utils linux-image-cloud-amd64 tiny-initramfs"
+    image=$(VMS_CACHE=${VMS_CACHE:-$PWD/target/hosts/cache} packaging/vms/build-image 12 "$packages" --no-disk)/tree
+}
+# Applications are as their packages leave them, but start only where a scenario enables them.
+open_pair() { # package
+    local each root number
+    mkdir -p "$hosts/cloud"
+    make_hosts "" "$1"
+    for each in node1 node2; do
+        root=$hosts/$each
+        sed -i '$d' "$root"/etc/postgresql/15/main/{pg_hba,postgresql}.conf
+        : >"$root/etc/machine-id"
+        printf '%s\n' '127.0.0.1 localhost' '10.1.0.1 node1' '10.1.0.2 node2' >"$root/etc/hosts"
+        find "$root"/etc/systemd/system/{multi-user,timers}.target.wants -type l -delete
+        rm -rf "$root"/etc/systemd/system/default.target.wants
+        systemctl --quiet --root="$root" mask systemd-udevd systemd-udev-trigger systemd-modules-load systemd-binfmt apparmor
+        {
+            echo 'c /dev/loop-control 600 - - - 10:237'
+            for number in {0..255}; do echo "b /dev/loop$number 600 - - - 7:$number"; done
+        } >"$root/etc/tmpfiles.d/loop.conf"
+        mkdir "$root/etc/systemd/system/safeadmin.service.d"
+        printf '%s\n' '[Service]' 'Environment=SAFEKIT_JAVA_OPTIONS=-XX:TieredStopAtLevel=1' \
+            >"$root/etc/systemd/system/safeadmin.service.d/short-lived.conf"
+    done
+    ip -n "$net" link set lo up
+    ip -n "$net" link set br0 address 02:00:00:00:00:fe
+    start_hosts
+    logged join.log on node1 safekit cluster join 10.1.0.2 \
+        "$(on node2 safekit cluster invite | sed -n 's/.* cluster join 10\.1\.0\.2 //p')"
+}
+before_clean() { kill "${helpers[@]}" 2>/dev/null; }
+
+both() { logged both.log on node1 "$@" && logged both.log on node2 "$@"; }
+put_both() { tee "$hosts/node1$1" >"$hosts/node2$1" && chmod "${2:-644}" "$hosts"/node[12]"$1"; } # file, mode
+client() { outside timeout 20 chroot "$image" env LANG=C.UTF-8 "$@"; }
+optional() { if declare -F "$1_$2" >/dev/null; then "$1_$2"; fi; }
+expect() { # pattern, command
+    local output
+    output=$("${@:2}" 2>&1) || true
+    [[ $(tr -s ' \n' '  ' <<<"$output") =~ $1 ]] || fail "'$1' is not in the output of ${*:2}: $output"
+}
+says() { (expect "$@"); }
+init() { logged "$1.init" on node1 safekit init -m "$@" --yes; } # module, options
+refuses() { # pattern, options of init
+    expect "$1" on node1 safekit init -m refused "${@:2}" --yes
+    [ ! -e "$hosts/node1/opt/safekit/modules/refused" ] || fail "init has accepted ${*:2}"
+}
+connection() { tail -n 1 "$hosts/$1.init"; } # module: the command that init has printed
+edit() { # module, sed script
+    on node1 sed -i "$2" "/opt/safekit/modules/$1/conf/userconfig.xml"
+    logged edit.log on node1 safekit -H '*' -E "$1"
+}
+
+is_farm() { [ "$1" = nginx ]; }
+# The journal is much cheaper to poll than safekit state.
+state_of() { on "$1" journalctl -b -n 50 -o cat --output-fields=SAFEKIT_STATE "SAFEKIT_MODULE=$2" | grep . | tail -n 1; }
+is_in() { [[ $(state_of "$1" "$2") =~ ^($3) ]]; } # host, module, states
+reaches() { await 400 is_in "$@"; }
+is_paired() { [[ "$(state_of node1 "$1") $(state_of node2 "$1")" =~ ^((PRIM|SECOND|UP)\ Ready\ ?){2}$ ]]; }
+paired() { # module: waits for both nodes, and sets primary and secondary
+    await 400 is_paired "$1"
+    if is_in node2 "$1" PRIM; then primary=node2 secondary=node1; else primary=node1 secondary=node2; fi
+}
+switch_over() { # module
+    paired "$1"
+    logged swap.log on $primary safekit swap -m "$1"
+    reaches $secondary "$1" 'PRIM Ready'
+    paired "$1"
+}
+cut_power() { # host
+    kill -KILL "$(first "$1" | cut -d ' ' -f 1)"
+    ends "$1"
+    await 60 eval "! ip -n $net link show vb-$1"
+}
+
+start_writer() { # scenario
+    local number=$((EPOCHSECONDS % 100000 * 10000))
+    touch "$hosts/$1.acknowledged"
+    while sleep 1 && [ -d "$hosts" ]; do
+        if "$1_write" $((++number)); then echo $number >>"$hosts/$1.acknowledged"; fi
+    done >"$hosts/$1.client" 2>&1 &
+    helpers+=($!)
+}
+acknowledged() { if declare -F "$1_acknowledged" >/dev/null; then "$1_acknowledged"; else cat "$hosts/$1.acknowledged"; fi; }
+has_acknowledged() { [ "$(acknowledged "$1" | wc -l)" -gt "$2" ]; }
+verify() { # scenario: its client makes progress, and finds every write that was ever acknowledged
+    local lost
+    await 400 has_acknowledged "$1" $(($(acknowledged "$1" | wc -l) + 1))
+    acknowledged "$1" | sort >"$hosts/$1.expected"
+    lost=$("$1_read" | sort | comm -23 "$hosts/$1.expected" - | xargs)
+    [ -z "$lost" ] || fail "$1 has lost acknowledged writes: $lost"
+    optional "$1" check
+    step "    $1 has all $(wc -l <"$hosts/$1.expected") acknowledged writes"
+}
+
+set_up() { # scenario
+    step "setting up $1"
+    "$1_init"
+    if is_farm "$1"; then
+        both safekit start -m "$1"
+    elif state node1 "$1" 'STOP NotReady'; then
+        logged start.log on node1 safekit prim -m "$1"
+        logged start.log on node1 safekit waitstart -m "$1"
+        logged start.log on node2 safekit second -m "$1"
+    fi
+    paired "$1"
+    is_farm "$1" || logged purge.log on node2 safekit quarantine purge all yes -m "$1"
+    if declare -F "$1_write" >/dev/null; then start_writer "$1"; fi
+    verify "$1"
+}
+survive() { # scenarios
+    local name
+    step "switchover"
+    for name; do
+        is_farm "$name" || switch_over "$name"
+        verify "$name"
+    done
+    step "power loss of the primary"
+    cut_power node2
+    primary=node1
+    for name; do reaches node1 "$name" 'ALONE Ready|UP Ready' && verify "$name"; done
+    step "resync"
+    boot node2
+    for name; do paired "$name"; done
+    step "reboot of both"
+    both systemd-run --on-active=2 --timer-property=AccuracySec=1s systemctl reboot
+    for name in node1 node2; do await 400 test ! -e "/proc/${machine[$name]}/fd/0" && ends $name; done
+    for name in node1 node2; do boot $name; done
+    for name; do paired "$name" && verify "$name"; done
+}
+run_drill() { # module, options
+    await 200 on node1 safekit status -m "$1"
+    logged "$1.drill" on node1 safekit drill --yes -m "$@"
+}
+drill() { # scenario
+    if is_farm "$1"; then return; fi
+    step "drill of $1"
+    if declare -F "$1_drill" >/dev/null; then "$1_drill"; else run_drill "$1"; fi
+    paired "$1"
+    verify "$1"
+}

@@ -1,0 +1,80 @@
+# shellcheck shell=bash disable=SC2154,SC2016 # pair.sh sets the variables, and hosts expand their own
+# Each client uses the command that init or the console has printed.
+# shellcheck disable=SC2046 # one word for each argument
+pg() { PGPASSWORD=$password outside timeout 20 $(connection "$1") -XqAtc "$2"; }
+# shellcheck disable=SC2046
+maria() { MYSQL_PWD=$password client $(connection "$1" | sed 's/ -p / /') --connect-timeout=3 -BNe "$2"; }
+insert='create table if not exists numbers (n int); insert into numbers values'
+
+postgresql_init() {
+    both systemctl enable --now postgresql
+    logged sql.log on node1 runuser -u postgres -- psql -c 'create database earlier'
+    echo 'work_mem = 7MB' >"$hosts/node1/etc/postgresql/15/main/conf.d/tuning.conf"
+    refuses 'PORT must be a port from 1 to 65535' postgresql --ip 10.1.0.101 --set PORT=70000
+    refuses "no parameter DATABSE: did you mean 'DATABASE'" postgresql --ip 10.1.0.101 --set DATABSE=shop
+    on node2 mv /usr/lib/postgresql /usr/lib/absent
+    refuses 'not installed on node2. Run there: apt-get install postgresql-15' postgresql --ip 10.1.0.101
+    on node2 mv /usr/lib/absent /usr/lib/postgresql
+    both systemctl is-active postgresql@15-main
+    init postgresql postgresql.safe --ip 10.1.0.101 --set DATABASE=shop --password - <<<"$password"
+    if grep -rqaF '$secret' "$hosts"/node[12]/{var/safekit,var/log,opt/safekit/modules} --exclude-dir=program; then
+        fail "the password was stored"
+    fi
+}
+postgresql_write() { pg postgresql "$insert ($1)"; }
+postgresql_read() { pg postgresql 'table numbers'; }
+postgresql_check() { expect '7MB.*earlier' pg postgresql 'show work_mem; select datname from pg_database'; }
+
+newpostgresql_init() {
+    init newpostgresql postgresql.safe --ip 10.1.0.102 --directory /srv/new/pg --set PORT=5433 --set DATABASE=My-Shop \
+        --password "$password"
+}
+newpostgresql_write() { pg newpostgresql "$insert ($1)"; }
+newpostgresql_read() { pg newpostgresql 'table numbers'; }
+
+browser_init() {
+    both systemctl enable --now postgresql
+    logged web.log on node1 safekit webservercfg -passwd "$password"
+    PASSWORD=$password CONNECTION_FILE=$hosts/browser.init \
+        logged browser.log nsenter --net --target "$(first node1 | cut -d ' ' -f 1)" packaging/npm-run catalog
+}
+browser_write() { pg browser "$insert ($1)"; }
+browser_read() { pg browser 'table numbers'; }
+
+mariadb_init() {
+    both systemctl enable --now mariadb
+    on node1 mariadb -e 'create database my_shop; create table my_shop.earlier (n int)'
+    printf '%s\n' '[mysqld]' 'max_connections = 77' >"$hosts/node1/etc/mysql/conf.d/tuning.cnf"
+    init mariadb mariadb.safe --ip 10.1.0.104 --set DATABASE=my_shop --password "$password"
+}
+mariadb_write() { maria mariadb "$insert ($1)"; }
+mariadb_read() { maria mariadb 'select n from numbers'; }
+mariadb_check() { expect '77 earlier' maria mariadb 'select @@max_connections; show tables'; }
+mariadb_drill() { run_drill mariadb --port 3306; }
+
+newmariadb_init() {
+    init newmariadb mariadb.safe --ip 10.1.0.105 --directory /srv/new/maria --set PORT=3307 \
+        --set SOCKET=/run/second/socket --set DATABASE=shop --password "$password"
+}
+newmariadb_write() { maria newmariadb "$insert ($1)"; }
+newmariadb_read() { maria newmariadb 'select n from numbers'; }
+newmariadb_drill() { run_drill newmariadb --port 3307; }
+
+redis() { REDISCLI_AUTH=$password client redis-cli -e -h 10.1.0.106 "$@"; }
+redis_init() {
+    both systemctl enable --now redis-server
+    logged redis.log on node1 redis-cli set earlier kept
+    init redis redis.safe --ip 10.1.0.106 --password "$password"
+}
+redis_write() { redis rpush numbers "$1"; }
+redis_read() { redis lrange numbers 0 -1; }
+redis_check() { expect kept redis get earlier; }
+
+mqtt() { client "mosquitto_$1" -h 10.1.0.107 -u mqtt -P "$password" -q 1 "${@:2}"; }
+mosquitto_init() {
+    both systemctl enable --now mosquitto
+    init mosquitto mosquitto.safe --ip 10.1.0.107 --password "$password"
+}
+# Mosquitto saves a message just after it has acknowledged it, so only its next answer is a promise.
+mosquitto_write() { mqtt pub -r -t "numbers/$1" -m "$1" && [ "$(mqtt sub -t "numbers/$1" -C 1 -W 5)" = "$1" ]; }
+mosquitto_read() { mqtt sub -t 'numbers/#' --retained-only; }

@@ -1,0 +1,23 @@
+<!DOCTYPE safe>
+<safe>
+  <!-- template.xml describes the macros that safekit init asks for. -->
+  <macro name="ADDRESS" value=""/>
+  <macro name="PORT" value=""/>
+  <macro name="DIRECTORY" value="/srv/data"/>
+  <macro name="SERVICES" value=""/>
+  <service mode="mirror" boot="on">
+    <heart>
+      <heartbeat name="default"></heartbeat>
+    </heart>
+    <rfs>
+      <replicated dir="%DIRECTORY%"/>
+    </rfs>
+    <user>
+      <var name="DIRECTORY" value="%DIRECTORY%"/>
+      <var name="SERVICES" value="%SERVICES%"/>
+    </user>
+    <errd polltimer="5s">
+      <services names="%SERVICES%" class="prim" action="restart"/>
+    </errd>
+  </service>
+</safe>

@@ -1,0 +1,32 @@
+<!DOCTYPE safe>
+<safe>
+  <!-- template.xml describes the macros that safekit init asks for. -->
+  <macro name="VM_PATH" value="/var/lib/libvirt/images"/>
+  <macro name="VM_NAME" value=""/>
+  <macro name="NORMAL_STOP" value="stop"/>
+  <macro name="FORCE_STOP" value="stop"/>
+  <macro name="TPM_STATE" value=""/>
+  <macro name="REQUIRES" value="libvirtd.service virt-guest-shutdown.target"/>
+  <service mode="mirror" boot="on">
+    <heart>
+      <heartbeat name="default"></heartbeat>
+    </heart>
+    <rfs commit="sync">
+      <replicated dir="%VM_PATH%/%VM_NAME%"/>
+    </rfs>
+    <user nicestoptimeout="600s">
+      <var name="VM_PATH" value="%VM_PATH%/%VM_NAME%"/>
+      <var name="VM_NAME" value="%VM_NAME%"/>
+      <var name="NORMAL_STOP" value="%NORMAL_STOP%"/>
+      <var name="FORCE_STOP" value="%FORCE_STOP%"/>
+      <var name="TPM_STATE" value="%TPM_STATE%"/>
+      <var name="REQUIRES" value="%REQUIRES%"/>
+    </user>
+    <errd polltimer="5s">
+      <proc name="qemu" nameregex="^(qemu|kvm)" argregex=" -name guest=%VM_NAME%," class="prim" action="restart"/>
+    </errd>
+    <check>
+      <custom ident="guest" when="prim" exec="checker" action="restart"/>
+    </check>
+  </service>
+</safe>

@@ -1,0 +1,11 @@
+<template title="MariaDB"
+          description="Protects an existing MariaDB server with its configuration, or creates a new one.">
+  <parameter name="VIRTUAL_IP"/>
+  <parameter name="DIRECTORY" label="Data directory"/>
+  <parameter name="CONFIGURATION" label="Configuration directory, which is replicated too" type="replicated" use="optional"/>
+  <parameter name="PORT" label="TCP port" type="port"/>
+  <parameter name="DATABASE" label="Database and user to create for clients" type="name" use="optional"/>
+  <parameter name="PASSWORD" label="Password of that user" when="DATABASE"/>
+  <parameter name="SOCKET" label="Socket for local clients" type="path" use="advanced"/>
+  <parameter name="DATABASE_USER" label="Account that runs MariaDB" type="name" use="advanced"/>
+</template>
