@@ -8356,6 +8356,8 @@ components:
           type: string
         expected:
           type: boolean
+        diagnostics:
+          type: string
       required:
       - level
       - module
@@ -8756,6 +8758,8 @@ components:
             $ref: '#/components/schemas/Remedy'
         manual:
           type: string
+        diagnostics:
+          type: string
       required:
       - code
       - what
@@ -9048,6 +9052,8 @@ components:
         code:
           type: string
         manual:
+          type: string
+        diagnostics:
           type: string
       required:
       - level
