@@ -3729,6 +3729,15 @@ paths:
                 services:
                   type: string
                   description: The systemd services of the application
+                set:
+                  type: array
+                  items:
+                    type: string
+                  description: A parameter of the template, as init questions lists them; can be repeated
+                password:
+                  type: string
+                  format: password
+                  description: For the application's new user; - prompts for it, or reads it from standard input
                 image:
                   type: string
                   description: Store each directory in an image of this size, such as 20G, which is much faster for small files
@@ -3771,20 +3780,37 @@ paths:
         default:
           $ref: '#/components/responses/Problem'
   /init/questions:
-    get:
-      operationId: getInitQuestions
+    post:
+      operationId: postInitQuestions
       tags:
       - modules
       summary: List what init needs to know for a template
+      description: Questions and defaults can depend on the answers that are given.
       x-role: Admin
       x-operation: init questions
       x-command: safekit init questions
-      parameters:
-      - name: template
-        in: query
-        schema:
-          type: string
-          default: mirror.safe
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                template:
+                  type: string
+                  default: mirror.safe
+                directory:
+                  type: array
+                  items:
+                    type: string
+                  description: A directory to replicate; can be repeated
+                set:
+                  type: array
+                  items:
+                    type: string
+                  description: A parameter of the template, as init questions lists them; can be repeated
+              additionalProperties: false
+            example: {}
       responses:
         '200':
           description: The result
@@ -3852,6 +3878,19 @@ paths:
         description: The systemd services of the application
         schema:
           type: string
+      - name: set
+        in: query
+        description: A parameter of the template, as init questions lists them; can be repeated
+        schema:
+          type: array
+          items:
+            type: string
+      - name: password
+        in: query
+        description: For the application's new user; - prompts for it, or reads it from standard input
+        schema:
+          type: string
+          format: password
       - name: image
         in: query
         description: Store each directory in an image of this size, such as 20G, which is much faster for small files
@@ -9086,6 +9125,8 @@ components:
             type: string
         declined:
           type: boolean
+        connection:
+          type: string
       required:
       - notes
       - declined
@@ -10105,10 +10146,22 @@ components:
           type: string
         defaultAnswer:
           type: string
+        choices:
+          type: array
+          items:
+            type: string
+        use:
+          type: string
+          enum:
+          - REQUIRED
+          - OPTIONAL
+          - ADVANCED
       required:
       - key
       - text
       - defaultAnswer
+      - choices
+      - use
     ReachedState:
       type: object
       properties:
@@ -10579,6 +10632,8 @@ components:
         category:
           type: string
         description:
+          type: string
+        title:
           type: string
       required:
       - name

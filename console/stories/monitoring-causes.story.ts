@@ -103,7 +103,9 @@ test('the toast of a failed start quotes the script, until a start succeeds', as
   await node2.becomes('SECOND Ready');
 });
 
-test('a French problem keeps its English error message in the technical details', async ({ page }) => {
+test('a French problem keeps its English error message in the technical details', async ({
+  page,
+}) => {
   await node2.sh('echo nonsense >>$SAFE/web/conf/user.conf');
   await openConsole(page, node1);
   await page.goto(node1.url('/monitoring', 'fr'));

@@ -85,7 +85,12 @@ function Failure({ job, report }: { job: Announcement; report: Job }) {
   return (
     <>
       {causes.map((each) => (
-        <div key={each.id}><p>{sentence(each.title)} {each.cause}</p><Diagnostics text={each.diagnostics} /></div>
+        <div key={each.id}>
+          <p>
+            {sentence(each.title)} {each.cause}
+          </p>
+          <Diagnostics text={each.diagnostics} />
+        </div>
       ))}
       {causes.length === 0 &&
         error.map((text) => (

@@ -46,7 +46,7 @@ export function DrillReport({ report }: { report: Report }) {
           title={sentence(failure.what)}
         >
           <p>{failure.cause}</p>
-<Diagnostics text={failure.diagnostics} />
+          <Diagnostics text={failure.diagnostics} />
           {failure.steps.length > 0 && <Remedies steps={failure.steps} />}
           <p>
             <ProblemCode code={failure.code} manual={failure.manual} />

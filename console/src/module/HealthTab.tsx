@@ -72,25 +72,27 @@ function Findings({ results, time }: { results: Finding[]; time: number }) {
           {t('health.checked')} <Time at={time} />
         </p>
       </div>
-      {[...errors, ...warnings].map(({ level, check, node, what, remedy, steps, code, manual, diagnostics }) => (
-        <Alert
-          key={`${check} ${node} ${what}`}
-          variant={level === 'error' ? 'danger' : 'warning'}
-          variantLabel={t(level === 'error' ? 'health.error' : 'health.warning')}
-          isInline
-          component="h3"
-          title={sentence(what)}
-        >
-          {remedy && <p>{sentence(remedy)}</p>}
-<Diagnostics text={diagnostics} />
-          {steps.length > 0 && <Remedies steps={steps} />}
-          {code && manual && (
-            <p>
-              <ProblemCode code={code} manual={manual} />
-            </p>
-          )}
-        </Alert>
-      ))}
+      {[...errors, ...warnings].map(
+        ({ level, check, node, what, remedy, steps, code, manual, diagnostics }) => (
+          <Alert
+            key={`${check} ${node} ${what}`}
+            variant={level === 'error' ? 'danger' : 'warning'}
+            variantLabel={t(level === 'error' ? 'health.error' : 'health.warning')}
+            isInline
+            component="h3"
+            title={sentence(what)}
+          >
+            {remedy && <p>{sentence(remedy)}</p>}
+            <Diagnostics text={diagnostics} />
+            {steps.length > 0 && <Remedies steps={steps} />}
+            {code && manual && (
+              <p>
+                <ProblemCode code={code} manual={manual} />
+              </p>
+            )}
+          </Alert>
+        ),
+      )}
       {passed.length > 0 && (
         <>
           <Title headingLevel="h2" size="md">

@@ -1,4 +1,11 @@
-import { ExpandableSection, FormGroup, FormSelect, FormSelectOption, Stack, TextInput } from '@patternfly/react-core';
+import {
+  ExpandableSection,
+  FormGroup,
+  FormSelect,
+  FormSelectOption,
+  Stack,
+  TextInput,
+} from '@patternfly/react-core';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -7,7 +14,14 @@ import { type Job, runJob } from '../api/jobs';
 import { ConfirmDialog } from '../ui/ConfirmDialog';
 import { Loaded } from '../ui/Loaded';
 import { useDebounced } from '../ui/useDebounced';
-import { type Answers, applicable, initCommand, initRequest, type Question, questionsRequest } from './answers';
+import {
+  type Answers,
+  applicable,
+  initCommand,
+  initRequest,
+  type Question,
+  questionsRequest,
+} from './answers';
 import type { Template } from './InstallDialog';
 import { baseName } from './installed';
 
@@ -38,8 +52,12 @@ export function SetupDialog({ template, connected, onCreated, onClose }: Props) 
   const isComplete = questions.every((each) => each.use !== 'REQUIRED' || valueOf(each).trim());
   const advanced = questions.filter(({ use }) => use === 'ADVANCED');
   const field = (question: Question) => (
-    <Field key={question.key} question={question} value={valueOf(question)}
-      onChange={(value) => setTyped({ ...typed, [question.key]: value })} />
+    <Field
+      key={question.key}
+      question={question}
+      value={valueOf(question)}
+      onChange={(value) => setTyped({ ...typed, [question.key]: value })}
+    />
   );
 
   async function create() {
@@ -57,7 +75,9 @@ export function SetupDialog({ template, connected, onCreated, onClose }: Props) 
       onClose={onClose}
     >
       <p>{t('setup.explanation')}</p>
-      <Loaded query={query}>{() => questions.filter((each) => !advanced.includes(each)).map(field)}</Loaded>
+      <Loaded query={query}>
+        {() => questions.filter((each) => !advanced.includes(each)).map(field)}
+      </Loaded>
       {advanced.length > 0 && (
         <ExpandableSection toggleText={t('setup.advanced')}>
           <Stack hasGutter>{advanced.map(field)}</Stack>
@@ -71,7 +91,12 @@ function Field(props: { question: Question; value: string; onChange: (value: str
   const { key, text, choices, use } = props.question;
   const id = useId();
   const isRequired = use === 'REQUIRED';
-  const input = { id, isRequired, value: props.value, onChange: (_: unknown, value: string) => props.onChange(value) };
+  const input = {
+    id,
+    isRequired,
+    value: props.value,
+    onChange: (_: unknown, value: string) => props.onChange(value),
+  };
   return (
     <FormGroup label={<span lang="en">{text}</span>} fieldId={id} isRequired={isRequired}>
       {choices.length > 0 ? (
@@ -81,8 +106,12 @@ function Field(props: { question: Question; value: string; onChange: (value: str
           ))}
         </FormSelect>
       ) : (
-        <TextInput {...input} autoFocus={key === 'module'} type={key === 'password' ? 'password' : 'text'}
-          autoComplete={key === 'password' ? 'new-password' : 'off'} />
+        <TextInput
+          {...input}
+          autoFocus={key === 'module'}
+          type={key === 'password' ? 'password' : 'text'}
+          autoComplete={key === 'password' ? 'new-password' : 'off'}
+        />
       )}
     </FormGroup>
   );

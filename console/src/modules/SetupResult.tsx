@@ -27,7 +27,9 @@ export function SetupResult(props: { job: Job; connected: string; onClose: () =>
       )}
       <Flex>
         <Link to="/monitoring">{t('setup.monitor')}</Link>
-        <Button variant="link" onClick={props.onClose}>{t('setup.back')}</Button>
+        <Button variant="link" onClick={props.onClose}>
+          {t('setup.back')}
+        </Button>
       </Flex>
     </Stack>
   );

@@ -39,13 +39,21 @@ export function Templates(props: { nodes: NodeModules[]; connected: string }) {
   const { t } = useTranslation('modules');
   const [dialog, setDialog] = useState<{ template?: Template }>();
   const [toSetUp, setUp] = useState<Template>();
-const [created, setCreated] = useState<Job>();
-const query = useQuery({
+  const [created, setCreated] = useState<Job>();
+  const query = useQuery({
     queryKey: ['modules-page', 'templates'],
     queryFn: () => result(api().GET('/templates')),
   });
-  if (created) { return <SetupResult job={created} connected={props.connected} onClose={() => setCreated(undefined)} />; }
-return (
+  if (created) {
+    return (
+      <SetupResult
+        job={created}
+        connected={props.connected}
+        onClose={() => setCreated(undefined)}
+      />
+    );
+  }
+  return (
     <Stack hasGutter>
       <Flex justifyContent={{ default: 'justifyContentSpaceBetween' }} gap={{ default: 'gapSm' }}>
         <p>{t('templates.introduction')}</p>
@@ -66,7 +74,8 @@ return (
                     <TemplateCard
                       key={template.name}
                       template={template}
-                      onChoose={() => setDialog({ template })} onSetUp={() => setUp(template)}
+                      onChoose={() => setDialog({ template })}
+                      onSetUp={() => setUp(template)}
                     />
                   ))}
                 </Gallery>
@@ -75,16 +84,26 @@ return (
           })
         }
       </Loaded>
-      {toSetUp && <SetupDialog template={toSetUp} connected={props.connected} onCreated={(job) => { setCreated(job); void refreshModules(); }} onClose={() => setUp(undefined)} />}
-{dialog && <InstallDialog {...props} {...dialog} onClose={() => setDialog(undefined)} />}
+      {toSetUp && (
+        <SetupDialog
+          template={toSetUp}
+          connected={props.connected}
+          onCreated={(job) => {
+            setCreated(job);
+            void refreshModules();
+          }}
+          onClose={() => setUp(undefined)}
+        />
+      )}
+      {dialog && <InstallDialog {...props} {...dialog} onClose={() => setDialog(undefined)} />}
     </Stack>
   );
 }
 
 function TemplateCard(props: { template: Template; onChoose: () => void; onSetUp: () => void }) {
-const { template, onChoose, onSetUp } = props;
-// A backup has its answers already.
-const title = template.backup ? undefined : template.title;
+  const { template, onChoose, onSetUp } = props;
+  // A backup has its answers already.
+  const title = template.backup ? undefined : template.title;
   const { t } = useTranslation('modules');
   const name = baseName(template.name);
   const mode = MODES.find((each) => each === template.mode);
@@ -103,8 +122,14 @@ const title = template.backup ? undefined : template.title;
       </CardBody>
       <CardFooter>
         <Flex gap={{ default: 'gapSm' }}>
-          {title && <Button variant="secondary" aria-label={t('setup.title', { title })} onClick={onSetUp}>{t('setup.open')}</Button>}
-<Button variant={title ? 'link' : 'secondary'} isDisabled={Boolean(template.error)}
+          {title && (
+            <Button variant="secondary" aria-label={t('setup.title', { title })} onClick={onSetUp}>
+              {t('setup.open')}
+            </Button>
+          )}
+          <Button
+            variant={title ? 'link' : 'secondary'}
+            isDisabled={Boolean(template.error)}
             aria-label={t('configureModule', { module: name })}
             onClick={onChoose}
           >

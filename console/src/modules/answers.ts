@@ -40,7 +40,10 @@ export function initRequest(template: string, answers: Answers) {
 export function initCommand(template: string, answers: Answers): string {
   const options = Object.entries(answers)
     .filter(([key]) => !key.startsWith(SETTING))
-    .flatMap(([key, value]) => [key === 'module' ? '-m' : `--${key}`, key === 'password' ? '-' : value]);
+    .flatMap(([key, value]) => [
+      key === 'module' ? '-m' : `--${key}`,
+      key === 'password' ? '-' : value,
+    ]);
   const settings = settingsOf(answers).flatMap((each) => ['--set', each]);
   return commandLine('safekit', 'init', template, ...options, ...settings, '--yes');
 }

@@ -79,7 +79,7 @@ function Details({ matter, group, isStale }: { matter: Matter; group: Group; isS
   return (
     <>
       {matter.cause && <p>{matter.cause}</p>}
-<Diagnostics text={matter.diagnostics} />
+      <Diagnostics text={matter.diagnostics} />
       <div className="sk-subtle">
         <ProblemCode code={matter.code} manual={matter.manual} /> {t('problems.since')}{' '}
         <Time at={matter.since} />

@@ -1,8 +1,5 @@
 package safekit.cli;
 
-import safekit.api.catalog.InitOperations;
-import org.jspecify.annotations.Nullable;
-import safekit.api.init.Question;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.Console;
@@ -16,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import safekit.api.catalog.InitOperations;
 import safekit.api.init.InitOutcome;
+import safekit.api.init.Question;
 import safekit.core.local.LocalMessage.Request;
 import safekit.core.message.CommandText;
 
@@ -30,7 +30,7 @@ final class Questions {
 
     private static final String PASSWORD = InitOperations.PASSWORD.key();
 
-/** The words of a request that are no answers, or are secret. */
+    /** The words of a request that are no answers, or are secret. */
     private static final Set<String> NOT_REPEATED = Set.of("text", "pid", "yes", PASSWORD);
 
     private final Path socket;
@@ -103,17 +103,22 @@ final class Questions {
             if (line != null && line.strip().equals(BACK) && !made) {
                 answers.pollLastEntry();
                 asked = "";
-            } else if (line != null && asked.equals(PASSWORD)) { answers.put(asked, line); } else {
+            } else if (line != null && asked.equals(PASSWORD)) {
+                answers.put(asked, line);
+            } else {
                 answers.put(asked, line == null || line.isBlank() ? usual : line.strip());
             }
         }
     }
 
     private static @Nullable String readPassword() {
-return Optional.ofNullable(System.console()).map(Console::readPassword).map(String::new).orElse(null);
-}
+        return Optional.ofNullable(System.console())
+                .map(Console::readPassword)
+                .map(String::new)
+                .orElse(null);
+    }
 
-/** The request with the answers, which count more than its options. */
+    /** The request with the answers, which count more than its options. */
     private Request with(Request request, List<String> more) {
         var words = new ArrayList<>(request.arguments());
         words.removeIf(word -> answers.containsKey(word.split("=", 2)[0]));
@@ -128,11 +133,12 @@ return Optional.ofNullable(System.console()).map(Console::readPassword).map(Stri
         for (String word : request.arguments().subList(1, request.arguments().size())) {
             String[] pair = word.split("=", 2);
             if (pair[0].equals(InitOperations.SETTINGS.key())) {
-pair[1].lines().forEach(each -> line.append(" --set " + CommandText.shellWord(each)));
-} else if (!NOT_REPEATED.contains(pair[0])) {
-String option = pair[0].equals("file") ? "" : " " + Question.option(pair[0]);
-line.append(option.endsWith("=") ? option : option + " ");
-line.append(CommandText.shellWord(pair[1].replace('\n', ' ')));
+                pair[1].lines()
+                        .forEach(each -> line.append(" --set " + CommandText.shellWord(each)));
+            } else if (!NOT_REPEATED.contains(pair[0])) {
+                String option = pair[0].equals("file") ? "" : " " + Question.option(pair[0]);
+                line.append(option.endsWith("=") ? option : option + " ");
+                line.append(CommandText.shellWord(pair[1].replace('\n', ' ')));
             }
         }
         return line.toString();

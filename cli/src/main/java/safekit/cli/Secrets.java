@@ -77,7 +77,10 @@ final class Secrets {
      */
     @Nullable Parameter<?> missing(List<String> words) {
         // Whether init needs a password depends on the template, so its dialog asks.
-if (options.isEmpty() || operation.name().equals("init") || operation.name().equals("init verify") || isGiven(options.getFirst(), words)) {
+        if (options.isEmpty()
+                || operation.name().equals("init")
+                || operation.name().equals("init verify")
+                || isGiven(options.getFirst(), words)) {
             return null;
         }
         Parameter<?> first = options.getFirst();

@@ -1,6 +1,5 @@
 package safekit.cli;
 
-import java.util.HashSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.fail;
@@ -10,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
@@ -57,21 +57,21 @@ class CommandsPageTest {
     }
 
     private static String table(Group group) {
-        var table =
-                new StringBuilder(
-                        "\n| command | role | what it does |\n|---|---|---|\n");
-var explained = new HashSet<String>();
+        var table = new StringBuilder("\n| command | role | what it does |\n|---|---|---|\n");
+        var explained = new HashSet<String>();
         for (Operation<?> command : Commands.in(group)) {
             var syntax = new Syntax(command);
             var text = new StringBuilder(prose(syntax.paragraph()));
             for (Parameter<?> each : syntax.shownParameters()) {
                 String explanation = Syntax.explanation(each);
-String line = asCode(Syntax.written(each)) + ": " + prose(explanation);
-if (!Syntax.isCommon(each) && !explanation.isEmpty() && explained.add(line)) {
- text.append("<br>").append(line);
-}}
-String form = syntax.brief().replace(" [-o text|json]", "");
-table.append("| %s | %s | %s |\n".formatted(asCode(form), command.role().title(), text));
+                String line = asCode(Syntax.written(each)) + ": " + prose(explanation);
+                if (!Syntax.isCommon(each) && !explanation.isEmpty() && explained.add(line)) {
+                    text.append("<br>").append(line);
+                }
+            }
+            String form = syntax.brief().replace(" [-o text|json]", "");
+            table.append(
+                    "| %s | %s | %s |\n".formatted(asCode(form), command.role().title(), text));
         }
         return table.append('\n').toString();
     }

@@ -62,9 +62,17 @@ public final class InitOperations {
             Parameter.text("services")
                     .asOption("--services", "service,service")
                     .described("the systemd services of the application");
-    public static final Parameter<List<String>> SETTINGS = Parameter.list("set").asOption("--set", "NAME=VALUE...").described("a parameter of the template, as init questions lists them; can be repeated");
-public static final Parameter<String> PASSWORD = Parameter.secret("password").asOption("--password", "password").described("for the application's new user; - prompts for it, or reads it from standard input");
-public static final Parameter<String> COMMIT =
+    public static final Parameter<List<String>> SETTINGS =
+            Parameter.list("set")
+                    .asOption("--set", "NAME=VALUE...")
+                    .described(
+                            "a parameter of the template, as init questions lists them; can be repeated");
+    public static final Parameter<String> PASSWORD =
+            Parameter.secret("password")
+                    .asOption("--password", "password")
+                    .described(
+                            "for the application's new user; - prompts for it, or reads it from standard input");
+    public static final Parameter<String> COMMIT =
             Parameter.text("commit")
                     .asOption("--commit", "mode")
                     .described(
@@ -118,7 +126,10 @@ public static final Parameter<String> COMMIT =
         ARBITER,
         IP,
         DIRECTORIES,
-        SERVICES, SETTINGS, PASSWORD, IMAGE,
+        SERVICES,
+        SETTINGS,
+        PASSWORD,
+        IMAGE,
         COMMIT,
         SOURCE
     };
@@ -149,7 +160,8 @@ public static final Parameter<String> COMMIT =
     public static final Operation<InitQuestions> QUESTIONS =
             SUBJECT.query("init questions", Role.ADMIN, InitQuestions.class)
                     .summary("list what init needs to know for a template")
-                    .description("Questions and defaults can depend on the answers that are given.").with(FILE, TEMPLATE, DIRECTORIES, SETTINGS)
+                    .description("Questions and defaults can depend on the answers that are given.")
+                    .with(FILE, TEMPLATE, DIRECTORIES, SETTINGS)
                     .is(Trait.THIS_NODE_ONLY)
                     .example("safekit init questions farm.safe", "see which options a farm needs")
                     .add();

@@ -15,8 +15,9 @@ public record TemplateList(List<Template> templates) implements Result {
      * @param backup whether it is the backup of an uninstalled module
      * @param error why its configuration cannot be read; null if it can
      * @param category generic, demo, published, other or backup; null from an older version
-     * @param description from its template.xml, or the comment before {@code <safe>} in its userconfig.xml
- * @param title null unless it has a template.xml
+     * @param description from its template.xml, or the comment before {@code <safe>} in its
+     *     userconfig.xml
+     * @param title null unless it has a template.xml
      */
     public record Template(
             String name,
@@ -24,7 +25,8 @@ public record TemplateList(List<Template> templates) implements Result {
             boolean backup,
             @Nullable String error,
             @Nullable String category,
-            @Nullable String description, @Nullable String title) {}
+            @Nullable String description,
+            @Nullable String title) {}
 
     @Override
     public void print(Printer out) {

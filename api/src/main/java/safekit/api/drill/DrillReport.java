@@ -57,7 +57,12 @@ public record DrillReport(
 
     /** Why the drill has not passed. */
     public record Failure(
-            String code, String what, String cause, List<Remedy> steps, String manual, @Nullable String diagnostics) {}
+            String code,
+            String what,
+            String cause,
+            List<Remedy> steps,
+            String manual,
+            @Nullable String diagnostics) {}
 
     public static DrillReport of(DrillPlan plan, Language language) {
         List<Step> steps =
@@ -117,7 +122,8 @@ public record DrillReport(
                                                                 fix.command(),
                                                                 null))
                                         .toList(),
-                                problem.code().manual(), problem.diagnostics(language));
+                                problem.code().manual(),
+                                problem.diagnostics(language));
         return new DrillReport(
                 setup.id(),
                 setup.module(),

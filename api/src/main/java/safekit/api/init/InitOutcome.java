@@ -11,9 +11,14 @@ import safekit.api.Result;
  * @param question what the dialog asks next; null when it has no more questions
  * @param notes lines for the administrator, such as the commands that start the module
  * @param declined the administrator has answered the confirmation with no
- * @param connection the command with which a client connects once the module runs, if the template knows it
+ * @param connection the command with which a client connects once the module runs, if the template
+ *     knows it
  */
-public record InitOutcome(@Nullable Question question, List<String> notes, boolean declined, @Nullable String connection)
+public record InitOutcome(
+        @Nullable Question question,
+        List<String> notes,
+        boolean declined,
+        @Nullable String connection)
         implements Result {
     /**
      * The exit code that stands for a question. The output is then one line each for its key, its
@@ -31,16 +36,19 @@ public record InitOutcome(@Nullable Question question, List<String> notes, boole
     }
 
     public InitOutcome withConnection(String command) {
-return new InitOutcome(question, notes, declined, command.isEmpty() ? null : command);
-}
+        return new InitOutcome(question, notes, declined, command.isEmpty() ? null : command);
+    }
 
-@Override
+    @Override
     public void print(Printer out) {
         if (question != null) {
             out.line(question.key() + "\n" + question.prompt() + "\n" + question.defaultAnswer());
         }
         notes.forEach(out::line);
-if (connection != null) { out.line("Then connect with:"); out.line("    " + connection); }
+        if (connection != null) {
+            out.line("Then connect with:");
+            out.line("    " + connection);
+        }
         if (declined) {
             out.errorLine("Nothing was changed.");
         }

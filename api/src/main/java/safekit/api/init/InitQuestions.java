@@ -4,7 +4,7 @@ import java.util.List;
 import safekit.api.Printer;
 import safekit.api.Result;
 
-/** The questions that init asks for a template.  */
+/** The questions that init asks for a template. */
 public record InitQuestions(List<Question> questions) implements Result {
     @Override
     public void print(Printer out) {

@@ -2,6 +2,7 @@ package safekit.api.init;
 
 import java.util.List;
 import safekit.core.init.TemplateParameter;
+
 /**
  * A question of {@code init}.
  *
@@ -9,7 +10,12 @@ import safekit.core.init.TemplateParameter;
  * @param defaultAnswer empty if there is none
  * @param choices the allowed answers; empty if there is no such list
  */
-public record Question(String key, String text, String defaultAnswer, List<String> choices, TemplateParameter.Use use) {
+public record Question(
+        String key,
+        String text,
+        String defaultAnswer,
+        List<String> choices,
+        TemplateParameter.Use use) {
     public static Question required(String key, String text, String defaultAnswer) {
         return new Question(key, text, defaultAnswer, List.of(), TemplateParameter.Use.REQUIRED);
     }

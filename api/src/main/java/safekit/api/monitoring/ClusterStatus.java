@@ -169,7 +169,8 @@ public record ClusterStatus(
             String since,
             String manual,
             @Nullable String causedBy,
-            boolean expected, @Nullable String diagnostics) {
+            boolean expected,
+            @Nullable String diagnostics) {
         ProblemPayload toPayload() {
             return new ProblemPayload(
                     severity,
@@ -286,7 +287,8 @@ public record ClusterStatus(
                 Instant.ofEpochSecond(problem.since()).toString(),
                 problem.code().manual(),
                 verdict.causeOf(problem).map(Problem::id).orElse(null),
-                verdict.isExpected(problem, nowSeconds), problem.diagnostics(language));
+                verdict.isExpected(problem, nowSeconds),
+                problem.diagnostics(language));
     }
 
     private static @Nullable Suspended suspension(Problem problem) {

@@ -37,7 +37,8 @@ public record HealthReport(
             String remedy,
             List<Remedy> steps,
             @Nullable String code,
-            @Nullable String manual, @Nullable String diagnostics) {}
+            @Nullable String manual,
+            @Nullable String diagnostics) {}
 
     /** A module that was checked, and the nodes that were compared. */
     public record Module(String module, List<String> nodes) {}
@@ -65,7 +66,8 @@ public record HealthReport(
                                 problem == null ? "" : problem.cause(language),
                                 Remedy.of(each.remedies(), commands, language),
                                 problem == null ? null : problem.code().name(),
-                                problem == null ? null : problem.code().manual(), problem == null ? null : problem.diagnostics(language)));
+                                problem == null ? null : problem.code().manual(),
+                                problem == null ? null : problem.diagnostics(language)));
             }
         }
         return new HealthReport(

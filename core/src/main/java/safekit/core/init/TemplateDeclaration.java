@@ -1,15 +1,17 @@
 package safekit.core.init;
 
-import safekit.core.config.xml.XmlReader;
 import java.util.List;
-import safekit.core.config.module.FilledTemplate;
 import java.util.stream.Stream;
-import safekit.core.config.xml.XmlElement;
-import safekit.core.config.xml.ElementReader;
 import safekit.core.config.Findings;
 import safekit.core.config.Parsed;
+import safekit.core.config.module.FilledTemplate;
+import safekit.core.config.xml.ElementReader;
+import safekit.core.config.xml.XmlElement;
+import safekit.core.config.xml.XmlReader;
+
 /** What a template says about itself in conf/template.xml (docs/manual/templates.md). */
-public record TemplateDeclaration(String title, String description, List<TemplateParameter> parameters) {
+public record TemplateDeclaration(
+        String title, String description, List<TemplateParameter> parameters) {
     public static final String FILE = "conf/template.xml";
 
     /** The file's name is only for messages. */
@@ -33,8 +35,13 @@ public record TemplateDeclaration(String title, String description, List<Templat
 
     /** Without that file, the parameters are the standard macros that userconfig.xml has. */
     public static TemplateDeclaration implicit(String userconfig) {
-        return new TemplateDeclaration("", "",
-                Stream.of(TemplateParameter.VIRTUAL_IP, TemplateParameter.DIRECTORY, TemplateParameter.SERVICES)
+        return new TemplateDeclaration(
+                "",
+                "",
+                Stream.of(
+                                TemplateParameter.VIRTUAL_IP,
+                                TemplateParameter.DIRECTORY,
+                                TemplateParameter.SERVICES)
                         .filter(name -> FilledTemplate.has(userconfig, name))
                         .map(TemplateParameter::required)
                         .toList());

@@ -1,21 +1,21 @@
 package safekit.core.init;
 
-import java.util.Locale;
-import safekit.core.config.Word;
-import safekit.core.config.module.replication.Image;
 import java.util.List;
-import safekit.core.config.xml.XmlElement;
+import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.Findings;
-import java.util.Map;
-import safekit.core.config.xml.ElementReader;
 import safekit.core.config.IpAddress;
-
+import safekit.core.config.Word;
+import safekit.core.config.module.replication.Image;
+import safekit.core.config.xml.ElementReader;
+import safekit.core.config.xml.XmlElement;
 
 /**
  * A value that {@code init} asks for.
  *
- * @param name that of a macro in the template's userconfig.xml, or of a variable of its setup script
+ * @param name that of a macro in the template's userconfig.xml, or of a variable of its setup
+ *     script
  * @param choices the allowed values; empty if its type alone limits them
  * @param when it is asked for only if this other parameter has a value, or after a "!" has none
  */
@@ -31,7 +31,15 @@ public record TemplateParameter(
 
     /** The parameters that have an option of their own. */
     static final Map<String, String> OPTIONS =
-            Map.of(VIRTUAL_IP, "ip", DIRECTORY, "directory", SERVICES, "services", PASSWORD, "password");
+            Map.of(
+                    VIRTUAL_IP,
+                    "ip",
+                    DIRECTORY,
+                    "directory",
+                    SERVICES,
+                    "services",
+                    PASSWORD,
+                    "password");
 
     /** Which values a parameter accepts. */
     public enum Type implements Word {
@@ -41,7 +49,7 @@ public record TemplateParameter(
         PORT("a port from 1 to 65535"),
         ADDRESS("an IP address"),
         NETWORK("a network such as 10.1.0.0/24"),
-SIZE(Image.SIZES),
+        SIZE(Image.SIZES),
         PATH("a path that begins with /"),
         /** A further directory to replicate. */
         REPLICATED("a directory that begins with /");
@@ -52,8 +60,10 @@ SIZE(Image.SIZES),
             this.expected = expected;
         }
 
-@Override public String word() { return name().toLowerCase(Locale.ROOT); }
-
+        @Override
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
 
         private boolean accepts(String value) {
             return switch (this) {
@@ -63,7 +73,7 @@ SIZE(Image.SIZES),
                 case PORT -> value.matches("[1-9][0-9]{0,4}") && Integer.parseInt(value) <= 65_535;
                 case ADDRESS -> IpAddress.parse(value) != null;
                 case NETWORK -> value.contains("/") && TypedAnswers.address(value) != null;
-case SIZE -> Image.bytes(value) > 0;
+                case SIZE -> Image.bytes(value) > 0;
                 case PATH, REPLICATED -> value.startsWith("/");
             };
         }
@@ -75,8 +85,10 @@ case SIZE -> Image.bytes(value) > 0;
         OPTIONAL,
         ADVANCED;
 
-@Override public String word() { return name().toLowerCase(Locale.ROOT); }
-
+        @Override
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
     static TemplateParameter read(XmlElement element, Findings findings) {
@@ -98,7 +110,8 @@ case SIZE -> Image.bytes(value) > 0;
     }
 
     static TemplateParameter required(String name) {
-        return new TemplateParameter(name, defaultLabel(name), Type.TEXT, List.of(), Use.REQUIRED, "");
+        return new TemplateParameter(
+                name, defaultLabel(name), Type.TEXT, List.of(), Use.REQUIRED, "");
     }
 
     private static String defaultLabel(String name) {

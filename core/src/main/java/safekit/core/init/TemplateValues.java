@@ -1,19 +1,20 @@
 package safekit.core.init;
 
-import safekit.core.config.module.ModuleReader;
-import safekit.core.config.module.ModuleConfig;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import java.util.regex.Pattern;
-import java.util.List;
-import safekit.core.config.module.FilledTemplate;
-import safekit.core.config.Spelling;
-import java.util.Map;
 import safekit.core.config.Findings;
-import java.util.LinkedHashMap;
-import java.util.regex.Matcher;
-import safekit.core.config.xml.XmlReader;
+import safekit.core.config.Spelling;
+import safekit.core.config.module.FilledTemplate;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.ModuleReader;
 import safekit.core.config.xml.XmlElement;
+import safekit.core.config.xml.XmlReader;
+
 /**
  * The values of a template's parameters. An answer overrides what the template's setup script has
  * discovered on this node, which overrides the macro in userconfig.xml.
@@ -32,7 +33,11 @@ public final class TemplateValues {
      * @param answers by their keys, after {@link #withSettings}
      * @param discovery the output of {@code setup discover}
      */
-    public TemplateValues(TemplateDeclaration declaration, String userconfig, Map<String, String> answers, String discovery) {
+    public TemplateValues(
+            TemplateDeclaration declaration,
+            String userconfig,
+            Map<String, String> answers,
+            String discovery) {
         this.declaration = declaration;
         this.answers = answers;
         ModuleConfig config = ModuleReader.read("", userconfig, Map.of()).value();
@@ -46,7 +51,8 @@ public final class TemplateValues {
     private void readDiscovery(String line) {
         Matcher found = DISCOVERY.matcher(line);
         if (found.matches()) {
-            (found.group(2).equals("=") ? discovered : rejections).put(found.group(1), found.group(3).strip());
+            (found.group(2).equals("=") ? discovered : rejections)
+                    .put(found.group(1), found.group(3).strip());
         } else if (line.startsWith("<parameter")) {
             var findings = new Findings("setup discover");
             for (XmlElement element : XmlReader.read(line, findings)) {
@@ -57,7 +63,8 @@ public final class TemplateValues {
     }
 
     /** Adds an answer for each {@code NAME=VALUE}, unless the dialog has given a newer one. */
-    public static Map<String, String> withSettings(Map<String, String> answers, List<String> settings) {
+    public static Map<String, String> withSettings(
+            Map<String, String> answers, List<String> settings) {
         var all = new LinkedHashMap<String, String>();
         for (String setting : settings) {
             String[] pair = setting.split("=", 2);
@@ -103,7 +110,8 @@ public final class TemplateValues {
         }
         String hint = Spelling.hint(name, parameters.keySet());
         return "the template has no parameter %s: %s"
-                .formatted(name, hint.isEmpty() ? "safekit init questions TEMPLATE lists them" : hint);
+                .formatted(
+                        name, hint.isEmpty() ? "safekit init questions TEMPLATE lists them" : hint);
     }
 
     /** The variables of {@code setup discover}: only the answers, and not the password. */
@@ -119,9 +127,11 @@ public final class TemplateValues {
         var all = new LinkedHashMap<String, String>();
         Stream.concat(macros.keySet().stream(), parameters.keySet().stream())
                 .forEach(name -> all.put(name, value(name).replace("\0", "")));
-        all.computeIfPresent(TemplateParameter.DIRECTORY,
+        all.computeIfPresent(
+                TemplateParameter.DIRECTORY,
                 (_, typed) -> TypedAnswers.directories(typed).stream().findFirst().orElse(""));
-        all.computeIfPresent(TemplateParameter.VIRTUAL_IP,
+        all.computeIfPresent(
+                TemplateParameter.VIRTUAL_IP,
                 (_, typed) -> TypedAnswers.VirtualIp.parse(typed).address().split("/", 2)[0]);
         return all;
     }
@@ -134,7 +144,8 @@ public final class TemplateValues {
         String xml = userconfig;
         for (String name : macros.keySet()) {
             if (!TemplateParameter.OPTIONS.containsKey(name)
-                    && (discovered.containsKey(name) || answers.containsKey(TemplateParameter.keyOf(name)))) {
+                    && (discovered.containsKey(name)
+                            || answers.containsKey(TemplateParameter.keyOf(name)))) {
                 xml = FilledTemplate.with(xml, name, value(name));
             }
         }
@@ -144,7 +155,10 @@ public final class TemplateValues {
                 continue;
             }
             if (each.type() == TemplateParameter.Type.REPLICATED) {
-                xml = FilledTemplate.withReplicated(xml, macros.containsKey(each.name()) ? "%" + each.name() + "%" : value);
+                xml =
+                        FilledTemplate.withReplicated(
+                                xml,
+                                macros.containsKey(each.name()) ? "%" + each.name() + "%" : value);
             } else if (!declaration.parameters().contains(each)) {
                 xml = FilledTemplate.withVariable(xml, each.name(), value);
             }

@@ -84,9 +84,11 @@ public final class TypedAnswers {
     }
 
     /** A path without redundant slashes. */
-static String path(String text) { return text.replaceAll("/+", "/").replaceFirst("(?<=.)/$", ""); }
+    static String path(String text) {
+        return text.replaceAll("/+", "/").replaceFirst("(?<=.)/$", "");
+    }
 
-static String unquoted(String text) {
+    static String unquoted(String text) {
         return text.strip().replaceFirst("^([\"'])(.*)\\1$", "$2");
     }
 }

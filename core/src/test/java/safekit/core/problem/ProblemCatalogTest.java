@@ -33,11 +33,16 @@ class ProblemCatalogTest {
 
     @Test
     void french_sentences_refer_to_error_messages_instead_of_quoting_them() throws IOException {
-        assertThat(catalog("texts_fr").values()).noneMatch(text -> text.toString().contains("{error}"));
+        assertThat(catalog("texts_fr").values())
+                .noneMatch(text -> text.toString().contains("{error}"));
 
         Problem stopped =
-                ProblemCode.STOPPED.on("node1").with("reason", Text.phrase("stop.logged", "The disk is full."));
-        assertThat(stopped.cause(Language.FRENCH)).contains("détails techniques").doesNotContain("disk");
+                ProblemCode.STOPPED
+                        .on("node1")
+                        .with("reason", Text.phrase("stop.logged", "The disk is full."));
+        assertThat(stopped.cause(Language.FRENCH))
+                .contains("détails techniques")
+                .doesNotContain("disk");
         assertThat(stopped.diagnostics(Language.FRENCH)).isEqualTo("The disk is full.");
         assertThat(stopped.cause()).contains("The disk is full.");
         assertThat(stopped.diagnostics(Language.ENGLISH)).isNull();

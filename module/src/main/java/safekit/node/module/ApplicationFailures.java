@@ -110,18 +110,19 @@ final class ApplicationFailures {
     }
 
     /** A custom checker gives its reason in the resource reason.IDENT. */
-private Text error(String resource) {
- return resource.startsWith("custom.") ? Text.of(parts.board().value(resource.replaceFirst("custom", "reason"))) : errors.getOrDefault(resource, Text.empty()); }
+    private Text error(String resource) {
+        return resource.startsWith("custom.")
+                ? Text.of(parts.board().value(resource.replaceFirst("custom", "reason")))
+                : errors.getOrDefault(resource, Text.empty());
+    }
 
-private List<Problem> open() {
+    private List<Problem> open() {
         Stream<Problem> checkers =
                 failing.stream()
                         .map(
                                 resource ->
                                         ApplicationProblems.checkerDown(
-                                                parts.home().name(),
-                                                resource,
-                                                error(resource)));
+                                                parts.home().name(), resource, error(resource)));
         return Stream.concat(Stream.ofNullable(missingProcess), checkers)
                 .map(each -> each.with("restarts", parts.maxLoop().restarts()))
                 .toList();

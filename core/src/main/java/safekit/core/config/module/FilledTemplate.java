@@ -16,8 +16,10 @@ public final class FilledTemplate {
     private static final Pattern HEART = Pattern.compile("(?s)( *)<heart>.*?</heart>");
     private static final Pattern RFS_END = Pattern.compile("( *)</rfs>");
     private static final Pattern USER_END = Pattern.compile("( *)</user>");
-private static final Pattern COMMENT_OR_MACRO = Pattern.compile("(?s)<!--.*?-->|<macro((?:\\s+\\w+\\s*=\\s*(?:\"[^\"]*\"|'[^']*')){2})");
-private static final Pattern COMMENT_OR_RFS =
+    private static final Pattern COMMENT_OR_MACRO =
+            Pattern.compile(
+                    "(?s)<!--.*?-->|<macro((?:\\s+\\w+\\s*=\\s*(?:\"[^\"]*\"|'[^']*')){2})");
+    private static final Pattern COMMENT_OR_RFS =
             Pattern.compile("(?s)<!--.*?-->|<rfs(\\s[^>]*|)>");
     private static final Pattern COMMENT_OR_REPLICATED =
             Pattern.compile("(?s)<!--.*?-->|<replicated(\\s[^>]*)");
@@ -34,19 +36,26 @@ private static final Pattern COMMENT_OR_RFS =
         return definition(xml, macro) != null;
     }
 
-/** The {@code <macro>} that counts: the last one with this name outside of comments. */
-private static @Nullable MatchResult definition(String xml, String macro) {
-    Pattern name = Pattern.compile("\\sname\\s*=\\s*[\"']" + Pattern.quote(macro) + "[\"']");
-    return COMMENT_OR_MACRO.matcher(xml).results()
-        .filter(found -> found.group(1) != null && name.matcher(found.group(1)).find())
-        .reduce((_, later) -> later).orElse(null);
-}
+    /** The {@code <macro>} that counts: the last one with this name outside of comments. */
+    private static @Nullable MatchResult definition(String xml, String macro) {
+        Pattern name = Pattern.compile("\\sname\\s*=\\s*[\"']" + Pattern.quote(macro) + "[\"']");
+        return COMMENT_OR_MACRO
+                .matcher(xml)
+                .results()
+                .filter(found -> found.group(1) != null && name.matcher(found.group(1)).find())
+                .reduce((_, later) -> later)
+                .orElse(null);
+    }
 
     /** Gives the macro this value. */
     public static String with(String xml, String macro, String value) {
-MatchResult found = definition(xml, macro);
-return found == null ? xml : xml.substring(0, found.start(1)) + " name=\"%s\" value=\"%s\"".formatted(macro, escaped(value)) + xml.substring(found.end(1));
-}
+        MatchResult found = definition(xml, macro);
+        return found == null
+                ? xml
+                : xml.substring(0, found.start(1))
+                        + " name=\"%s\" value=\"%s\"".formatted(macro, escaped(value))
+                        + xml.substring(found.end(1));
+    }
 
     /** Names the interface of the address in the macro VIRTUAL_IP. */
     public static String withInterface(String xml, String name) {
@@ -75,21 +84,29 @@ return found == null ? xml : xml.substring(0, found.start(1)) + " name=\"%s\" va
     public static String withDirectories(String xml, List<String> directories) {
         String text = with(xml, "DIRECTORY", directories.getFirst());
         for (String directory : directories.subList(1, directories.size())) {
-            text = withReplicated(text, directory); } return text; }
+            text = withReplicated(text, directory);
+        }
+        return text;
+    }
 
-/** Replicates one more directory. */
-public static String withReplicated(String xml, String directory) {
-    return append(xml, RFS_END, "<replicated dir=\"" + escaped(directory) + "\"/>");
-}
+    /** Replicates one more directory. */
+    public static String withReplicated(String xml, String directory) {
+        return append(xml, RFS_END, "<replicated dir=\"" + escaped(directory) + "\"/>");
+    }
 
-/** Gives the scripts one more variable. */
-public static String withVariable(String xml, String name, String value) {
-    return append(xml, USER_END, "<var name=\"%s\" value=\"%s\"/>".formatted(name, escaped(value)));
-}
+    /** Gives the scripts one more variable. */
+    public static String withVariable(String xml, String name, String value) {
+        return append(
+                xml, USER_END, "<var name=\"%s\" value=\"%s\"/>".formatted(name, escaped(value)));
+    }
 
-private static String append(String xml, Pattern endTag, String element) {
-    return endTag.matcher(xml).replaceFirst(end -> Matcher.quoteReplacement(end.group(1) + "  " + element + "\n" + end.group()));
-}
+    private static String append(String xml, Pattern endTag, String element) {
+        return endTag.matcher(xml)
+                .replaceFirst(
+                        end ->
+                                Matcher.quoteReplacement(
+                                        end.group(1) + "  " + element + "\n" + end.group()));
+    }
 
     /** Gives each replicated directory an image of this size. */
     public static String withImages(String xml, long bytes) {

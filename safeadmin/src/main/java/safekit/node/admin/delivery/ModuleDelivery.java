@@ -95,14 +95,23 @@ public final class ModuleDelivery {
     }
 
     /** Like {@link #deliverToAll}, with work to do between checking and applying. */
-public ExportedModule deliverNew(List<String> nodes, String module, Call call, Preparation preparation) throws IOException, CommandFailed {
-return run(nodes, module, call, _ -> false, preparation); }
+    public ExportedModule deliverNew(
+            List<String> nodes, String module, Call call, Preparation preparation)
+            throws IOException, CommandFailed {
+        return run(nodes, module, call, _ -> false, preparation);
+    }
 
-/** Runs once all nodes have accepted a configuration. If it fails, none applies it. */
-public interface Preparation { void run() throws IOException, CommandFailed; }
+    /** Runs once all nodes have accepted a configuration. If it fails, none applies it. */
+    public interface Preparation {
+        void run() throws IOException, CommandFailed;
+    }
 
-private ExportedModule run(
-            List<String> nodes, String module, Call call, Predicate<String> maySkip, Preparation preparation)
+    private ExportedModule run(
+            List<String> nodes,
+            String module,
+            Call call,
+            Predicate<String> maySkip,
+            Preparation preparation)
             throws IOException, CommandFailed {
         var sessions = new NodeSession.Opener(home, cluster.required(), here, call.caller().user());
         var modules = new Modules(home);
@@ -169,15 +178,19 @@ private ExportedModule run(
         private final Map<String, NodeSession> open = new HashMap<>();
         private final Map<String, DeliverySteps> steps = new HashMap<>();
         private final Set<String> begun = new HashSet<>();
-        private final Preparation preparation; private boolean isPrepared;
-private long highestKnown;
+        private final Preparation preparation;
+        private boolean isPrepared;
+        private long highestKnown;
         private long version;
 
         Run(
                 List<String> nodes,
                 String module,
                 Delivery.Content content,
-                NodeSession.Opener sessions, Call call, Preparation preparation) { this.preparation = preparation;
+                NodeSession.Opener sessions,
+                Call call,
+                Preparation preparation) {
+            this.preparation = preparation;
             this.nodes = nodes;
             this.content = content;
             this.sessions = sessions;
@@ -276,12 +289,18 @@ private long highestKnown;
         }
 
         private boolean prepare() {
- try { if (!isPrepared) { preparation.run(); isPrepared = true; } }
- catch (IOException | CommandFailed failed) { call.warn("Error: " + failed.getMessage()); }
- return isPrepared;
-}
+            try {
+                if (!isPrepared) {
+                    preparation.run();
+                    isPrepared = true;
+                }
+            } catch (IOException | CommandFailed failed) {
+                call.warn("Error: " + failed.getMessage());
+            }
+            return isPrepared;
+        }
 
-/**
+        /**
          * Runs a step in which a script may hang. If the job is cancelled, this closes the session,
          * which makes the node kill the script, and opens a new one for the rollback.
          */

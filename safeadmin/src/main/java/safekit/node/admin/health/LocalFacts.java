@@ -1,6 +1,5 @@
 package safekit.node.admin.health;
 
-import safekit.node.admin.install.SetupScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -26,6 +25,7 @@ import safekit.core.status.Condition;
 import safekit.node.admin.drill.DrillStore;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.install.Requirements;
+import safekit.node.admin.install.SetupScript;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.home.Home;
@@ -165,7 +165,9 @@ public final class LocalFacts {
     private static List<Fact> requirements(ModuleHome module, ModuleConfig config, boolean full)
             throws IOException {
         String unmet = Requirements.unmet(module, config);
-if (unmet.isEmpty() && full) { unmet = SetupScript.unmet(module, config); }
+        if (unmet.isEmpty() && full) {
+            unmet = SetupScript.unmet(module, config);
+        }
         return unmet.isEmpty() ? List.of() : List.of(new Fact.StartObstacle(unmet));
     }
 

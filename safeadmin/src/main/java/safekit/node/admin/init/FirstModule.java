@@ -1,19 +1,12 @@
 package safekit.node.admin.init;
 
-import safekit.core.config.module.replication.ReplicatedDirectory;
-import java.util.Objects;
-import safekit.core.config.module.ModuleConfig;
-import safekit.core.config.module.ModuleReader;
-import safekit.node.admin.install.Template;
-import java.util.Map;
-import safekit.core.config.Parsed;
-import safekit.core.init.TemplateValues;
-import safekit.core.init.TemplateParameter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
@@ -23,10 +16,16 @@ import safekit.api.catalog.ModuleOperations;
 import safekit.api.catalog.MonitoringOperations;
 import safekit.api.init.InitOutcome;
 import safekit.api.init.Question;
+import safekit.core.config.Parsed;
 import safekit.core.config.cluster.Lan;
 import safekit.core.config.module.FilledTemplate;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.ModuleReader;
 import safekit.core.config.module.network.Arbiter;
 import safekit.core.config.module.network.ArbiterText;
+import safekit.core.config.module.replication.ReplicatedDirectory;
+import safekit.core.init.TemplateParameter;
+import safekit.core.init.TemplateValues;
 import safekit.core.init.TypedAnswers.VirtualIp;
 import safekit.core.message.CommandText;
 import safekit.node.admin.delivery.ArbiterChange;
@@ -34,6 +33,7 @@ import safekit.node.admin.delivery.ModuleDelivery;
 import safekit.node.admin.install.FreedDirectories;
 import safekit.node.admin.install.Installation;
 import safekit.node.admin.install.Modules;
+import safekit.node.admin.install.Template;
 import safekit.node.admin.link.NodeSession;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.topology.Topology;
@@ -65,17 +65,31 @@ public record FirstModule(
             }
         }
         Map<String, String> all = TemplateValues.withSettings(given, settings(call));
-Template template = new Installation(home, new Modules(home)).template(template(call));
-return new InitAnswers(home, clusters, here, call.caller().user(), all, TemplateQuestions.discover(home, template, all));
-}
+        Template template = new Installation(home, new Modules(home)).template(template(call));
+        return new InitAnswers(
+                home,
+                clusters,
+                here,
+                call.caller().user(),
+                all,
+                TemplateQuestions.discover(home, template, all));
+    }
 
-private static List<String> settings(Call call) throws CommandFailed {
-List<String> settings = Objects.requireNonNullElse(call.find(InitOperations.SETTINGS), List.of());
-for (String each : settings) {
- if (!each.contains("=")) { throw new CommandFailed(Code.INVALID_ARGUMENT, "--set needs NAME=VALUE, not '%s'".formatted(each)); }
- if (each.strip().startsWith(TemplateParameter.PASSWORD + "=")) { throw new CommandFailed(Code.INVALID_ARGUMENT, "the values of --set are logged: choose another password, and give it with --password"); }
-}
-return settings;
+    private static List<String> settings(Call call) throws CommandFailed {
+        List<String> settings =
+                Objects.requireNonNullElse(call.find(InitOperations.SETTINGS), List.of());
+        for (String each : settings) {
+            if (!each.contains("=")) {
+                throw new CommandFailed(
+                        Code.INVALID_ARGUMENT, "--set needs NAME=VALUE, not '%s'".formatted(each));
+            }
+            if (each.strip().startsWith(TemplateParameter.PASSWORD + "=")) {
+                throw new CommandFailed(
+                        Code.INVALID_ARGUMENT,
+                        "the values of --set are logged: choose another password, and give it with --password");
+            }
+        }
+        return settings;
     }
 
     private static String template(Call call) throws CommandFailed {
@@ -108,8 +122,8 @@ return settings;
         }
         String module = answers.text("module");
         List<String> nodes = answers.nodes(cluster);
-requireLocalSource(answers, cluster, call);
-try (NodeSession own = NodeSession.here(here, call.caller().user())) {
+        requireLocalSource(answers, cluster, call);
+        try (NodeSession own = NodeSession.here(here, call.caller().user())) {
             install(own, answers, cluster, call);
             // The module exists now, so what the health check finds does not fail the command.
             var healthcheck =
@@ -117,15 +131,26 @@ try (NodeSession own = NodeSession.here(here, call.caller().user())) {
             int _ = own.ask(call.request(healthcheck), NodeSession.relay(call));
         }
         InitOutcome outcome = InitOutcome.finished(nextSteps(module, nodes, answers, call));
-return call.has(InitOperations.DIALOG) ? outcome : outcome.withConnection(answers.template().connection()); }
+        return call.has(InitOperations.DIALOG)
+                ? outcome
+                : outcome.withConnection(answers.template().connection());
+    }
 
-/** The first resync from another node would replace what the template creates here. */
-private static void requireLocalSource(InitAnswers answers, Cluster cluster, Call call) throws CommandFailed {
- if (answers.mirror() && call.has(InitOperations.SOURCE) && call.has(InitOperations.PASSWORD)) {
-  String source = answers.source(answers.nodes(cluster));
-  if (!source.equals(cluster.ownNode())) { throw new CommandFailed(Code.INVALID_ARGUMENT, "the application's user is created where init runs: run it on the source node, " + source); }
- }
-}
+    /** The first resync from another node would replace what the template creates here. */
+    private static void requireLocalSource(InitAnswers answers, Cluster cluster, Call call)
+            throws CommandFailed {
+        if (answers.mirror()
+                && call.has(InitOperations.SOURCE)
+                && call.has(InitOperations.PASSWORD)) {
+            String source = answers.source(answers.nodes(cluster));
+            if (!source.equals(cluster.ownNode())) {
+                throw new CommandFailed(
+                        Code.INVALID_ARGUMENT,
+                        "the application's user is created where init runs: run it on the source node, "
+                                + source);
+            }
+        }
+    }
 
     private static void requireComplete(InitAnswers answers, Call call) throws CommandFailed {
         List<Question> unanswered = answers.unanswered();
@@ -157,7 +182,10 @@ private static void requireLocalSource(InitAnswers answers, Cluster cluster, Cal
                 ArbiterChange.forget(sessions, arbiter, module, call);
             }
             DurableFile.write(home.module(module).userconfig(), xml);
-            createDirectories(nodes, cluster, directories(answers, xml), call); var _ = delivery.deliverNew(nodes, module, call, () -> answers.template().create(module, call));
+            createDirectories(nodes, cluster, directories(answers, xml), call);
+            var _ =
+                    delivery.deliverNew(
+                            nodes, module, call, () -> answers.template().create(module, call));
         } catch (IOException | CommandFailed failed) {
             call.warn("The module %s is removed again, because:".formatted(module));
             var uninstall = ModuleOperations.UNINSTALL.arguments().with(Common.MODULE, module);
@@ -172,22 +200,28 @@ private static void requireLocalSource(InitAnswers answers, Cluster cluster, Cal
     }
 
     private static List<String> directories(InitAnswers answers, String xml) {
- Parsed<ModuleConfig> parsed = ModuleReader.read("", xml, Map.of());
- return answers.template().isDeclared() && parsed.isUsable() ? parsed.usable().directories().stream().map(ReplicatedDirectory::directory).toList() : answers.directories();
-}
+        Parsed<ModuleConfig> parsed = ModuleReader.read("", xml, Map.of());
+        return answers.template().isDeclared() && parsed.isUsable()
+                ? parsed.usable().directories().stream()
+                        .map(ReplicatedDirectory::directory)
+                        .toList()
+                : answers.directories();
+    }
 
-private void createDirectories(
+    private void createDirectories(
             List<String> nodes, Cluster cluster, List<String> directories, Call call)
             throws IOException, CommandFailed {
         var sessions = new NodeSession.Opener(home, cluster, here, call.caller().user());
         for (String node : nodes) {
             try (NodeSession session = sessions.open(node)) {
-                    for (String directory : directories) {
-                        var create =
-                                InitOperations.CREATE_DIRECTORY
-                                        .arguments()
-                                        .with(InitOperations.DIRECTORY, directory);
-                        InitAnswers.callOn(node, session, call.request(create)); } }
+                for (String directory : directories) {
+                    var create =
+                            InitOperations.CREATE_DIRECTORY
+                                    .arguments()
+                                    .with(InitOperations.DIRECTORY, directory);
+                    InitAnswers.callOn(node, session, call.request(create));
+                }
+            }
         }
     }
 
@@ -213,7 +247,7 @@ private void createDirectories(
             text = FilledTemplate.withCommit(text, answers.commit());
         }
         text = answers.template().values().fill(text);
-List<Lan> shared =
+        List<Lan> shared =
                 cluster.config().lans().stream()
                         .filter(lan -> nodes.stream().allMatch(node -> lan.node(node) != null))
                         .toList();

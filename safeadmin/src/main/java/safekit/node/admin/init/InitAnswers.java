@@ -1,6 +1,5 @@
 package safekit.node.admin.init;
 
-import safekit.core.init.TemplateParameter;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -21,6 +20,7 @@ import safekit.core.config.IpAddress;
 import safekit.core.config.module.FilledTemplate;
 import safekit.core.config.module.replication.Image;
 import safekit.core.config.module.replication.Rfs;
+import safekit.core.init.TemplateParameter;
 import safekit.core.init.TypedAnswers;
 import safekit.core.init.TypedAnswers.VirtualIp;
 import safekit.core.local.LocalMessage.Request;
@@ -39,14 +39,14 @@ import safekit.node.local.Answer;
  *
  * @param here runs a command on this node
  * @param given the answers as they were typed, by the names of their options
- 
  */
 public record InitAnswers(
         Home home,
         ClusterCommands clusters,
         Answer.Handler here,
         String user,
-        Map<String, String> given, TemplateQuestions template) {
+        Map<String, String> given,
+        TemplateQuestions template) {
 
     /** The questions that determine on which nodes the later answers are checked. */
     private static final Set<String> SELECT_NODES = Set.of("node", "code", "peer");
@@ -83,9 +83,12 @@ public record InitAnswers(
         return given.getOrDefault(key, "");
     }
 
-    String xml() { return template.source().userconfig(); }
+    String xml() {
+        return template.source().userconfig();
+    }
 
-boolean mirror() { return xml().contains("mode=\"mirror\"");
+    boolean mirror() {
+        return xml().contains("mode=\"mirror\"");
     }
 
     /** The questions for this template and this cluster, in the order in which they are asked. */
@@ -107,8 +110,9 @@ boolean mirror() { return xml().contains("mode=\"mirror\"");
             questions.add(new ArbiterQuestion(this).question());
         }
         questions.addAll(template.questions());
-Rfs.Commit commit = FilledTemplate.commit(xml());
-        if (commit != null && !template.isDeclared()) { String text =
+        Rfs.Commit commit = FilledTemplate.commit(xml());
+        if (commit != null && !template.isDeclared()) {
+            String text =
                     "Wait for the secondary at each write, or only at each sync (for databases)";
             questions.add(Question.required(COMMIT, text, commit.word()));
         }
@@ -123,19 +127,29 @@ Rfs.Commit commit = FilledTemplate.commit(xml());
     }
 
     /** A script that pipes its answers in expects only the required questions and the directory. */
-List<Question> unansweredByScript() throws CommandFailed {
-List<Question> required = unanswered();
-return unansweredWithOptional().stream().filter(each -> required.contains(each) || each.key().equals("directory")).toList(); }
+    List<Question> unansweredByScript() throws CommandFailed {
+        List<Question> required = unanswered();
+        return unansweredWithOptional().stream()
+                .filter(each -> required.contains(each) || each.key().equals("directory"))
+                .toList();
+    }
 
-List<Question> unansweredWithOptional() throws CommandFailed {
-        return questions().stream().filter(each -> !given.containsKey(each.key())).filter(each -> each.use() != TemplateParameter.Use.ADVANCED).toList();
+    List<Question> unansweredWithOptional() throws CommandFailed {
+        return questions().stream()
+                .filter(each -> !given.containsKey(each.key()))
+                .filter(each -> each.use() != TemplateParameter.Use.ADVANCED)
+                .toList();
     }
 
     /** The keys of the answers that have to be checked. */
     List<String> keys() throws CommandFailed {
         var keys = new ArrayList<>(questions().stream().map(Question::key).toList());
         keys.removeAll(OPTIONAL);
-for (String key : given.keySet()) { if (key.startsWith(TemplateParameter.PREFIX) && !keys.contains(key)) { keys.add(key); } }
+        for (String key : given.keySet()) {
+            if (key.startsWith(TemplateParameter.PREFIX) && !keys.contains(key)) {
+                keys.add(key);
+            }
+        }
         OPTIONAL.stream().filter(given::containsKey).forEach(keys::add);
         if (mirror() && given.containsKey("source")) {
             keys.add("source");
@@ -171,7 +185,8 @@ for (String key : given.keySet()) { if (key.startsWith(TemplateParameter.PREFIX)
     }
 
     String services() {
-        return String.join(", ", TypedAnswers.services(template.values().value(TemplateParameter.SERVICES)));
+        return String.join(
+                ", ", TypedAnswers.services(template.values().value(TemplateParameter.SERVICES)));
     }
 
     Rfs.Commit commit() throws CommandFailed {
@@ -281,7 +296,7 @@ for (String key : given.keySet()) { if (key.startsWith(TemplateParameter.PREFIX)
                 case IMAGE -> imageBytes();
                 case "source" -> checkSource();
                 case "password" -> template.check(TemplateParameter.PASSWORD);
-default -> template.check(key.substring(TemplateParameter.PREFIX.length()));
+                default -> template.check(key.substring(TemplateParameter.PREFIX.length()));
             }
         } catch (CommandFailed wrong) {
             throw new Wrong(key, wrong.sentence());
@@ -358,7 +373,11 @@ default -> template.check(key.substring(TemplateParameter.PREFIX.length()));
             throws IOException, CommandFailed, Wrong {
         Arguments<Done> check = InitOperations.CHECK_HERE.arguments().with(parameter, value);
         try (NodeSession session = NodeSession.here(here, user)) {
-            String _ = session.call(request(check.with(InitOperations.MAY_BE_MISSING, template.isDeclared())));
+            String _ =
+                    session.call(
+                            request(
+                                    check.with(
+                                            InitOperations.MAY_BE_MISSING, template.isDeclared())));
         }
         Request elsewhere = request(check.with(InitOperations.MAY_BE_MISSING, true));
         if (needsCluster()) {

@@ -20,13 +20,18 @@ public record InitDialog(InitAnswers answers, Call call) {
     public InitOutcome step() throws IOException, CommandFailed {
         String asked = call.text(InitOperations.ASKED);
         if (call.has(InitOperations.CREATED)) {
-            InitOutcome outcome = answers.mirror() ? new SourceQuestion(answers, call).step(asked) : InitOutcome.finished(List.of());
-return outcome.question() == null ? outcome.withConnection(answers.template().connection()) : outcome;
+            InitOutcome outcome =
+                    answers.mirror()
+                            ? new SourceQuestion(answers, call).step(asked)
+                            : InitOutcome.finished(List.of());
+            return outcome.question() == null
+                    ? outcome.withConnection(answers.template().connection())
+                    : outcome;
         }
         if (asked.equals(CONFIRMATION)) {
             return confirmation(call.text(InitOperations.CONFIRMATION));
         }
-        
+
         List<Question> unanswered =
                 call.has(InitOperations.TERMINAL)
                         ? answers.unansweredWithOptional()

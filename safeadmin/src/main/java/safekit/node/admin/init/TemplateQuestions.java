@@ -1,25 +1,29 @@
 package safekit.node.admin.init;
 
-import safekit.node.local.Reporter;
-import safekit.node.home.Home;
-import safekit.core.init.TemplateValues;
-import safekit.api.CommandFailed;
-import safekit.node.admin.install.SetupScript;
-import java.util.List;
-import safekit.api.init.Question;
-import safekit.node.admin.install.Template;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
-import safekit.core.init.TemplateParameter;
+import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
+import safekit.api.init.Question;
+import safekit.core.init.TemplateParameter;
+import safekit.core.init.TemplateValues;
+import safekit.node.admin.install.SetupScript;
+import safekit.node.admin.install.Template;
+import safekit.node.home.Home;
+import safekit.node.local.Reporter;
 
 /** The part of {@code init} that a template defines: its parameters and its setup script. */
 public record TemplateQuestions(Home home, Template source, TemplateValues values) {
     /** Looks for an existing installation that fits the answers so far. */
-    static TemplateQuestions discover(Home home, Template template, Map<String, String> given) throws IOException, CommandFailed {
+    static TemplateQuestions discover(Home home, Template template, Map<String, String> given)
+            throws IOException, CommandFailed {
         var typed = new TemplateValues(template.declaration(), template.userconfig(), given, "");
         String found = template.run(home, SetupScript.DISCOVER, typed.answered());
-        return new TemplateQuestions(home, template, new TemplateValues(template.declaration(), template.userconfig(), given, found));
+        return new TemplateQuestions(
+                home,
+                template,
+                new TemplateValues(template.declaration(), template.userconfig(), given, found));
     }
 
     boolean isDeclared() {
@@ -28,14 +32,22 @@ public record TemplateQuestions(Home home, Template source, TemplateValues value
 
     List<Question> questions() {
         return values.parameters().stream()
-                .map(each -> new Question(each.key(), each.label(), values.defaultValue(each.name()), each.choices(), each.use()))
+                .map(
+                        each ->
+                                new Question(
+                                        each.key(),
+                                        each.label(),
+                                        values.defaultValue(each.name()),
+                                        each.choices(),
+                                        each.use()))
                 .toList();
     }
 
     /** Whether this question of the template can do without an answer. */
     boolean hasDefault(Question question) {
         return questions().contains(question)
-                && (question.use() != TemplateParameter.Use.REQUIRED || !question.defaultAnswer().isEmpty());
+                && (question.use() != TemplateParameter.Use.REQUIRED
+                        || !question.defaultAnswer().isEmpty());
     }
 
     void check(String name) throws CommandFailed {

@@ -1,6 +1,5 @@
 package safekit.node.admin.install;
 
-import org.jspecify.annotations.Nullable;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
@@ -25,6 +24,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
+import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.linux.file.PathBytes;
@@ -84,16 +84,27 @@ final class ModuleArchive {
 
     /** The content of the archive's userconfig.xml. */
     static byte[] userconfig(Path archive) throws IOException, CommandFailed {
-byte[] content = file(archive, USERCONFIG);
-if (content == null) { throw new CommandFailed(Problem.Code.INVALID_CONFIGURATION, archive + " holds no " + USERCONFIG); }
-return content;
-}
+        byte[] content = file(archive, USERCONFIG);
+        if (content == null) {
+            throw new CommandFailed(
+                    Problem.Code.INVALID_CONFIGURATION, archive + " holds no " + USERCONFIG);
+        }
+        return content;
+    }
 
-/** The content of one of its files; null if there is no such file. */
-static byte @Nullable [] file(Path archive, Path file) throws IOException, CommandFailed {
-try (ZipFile zip = open(archive)) { for (ZipEntry entry : Collections.list(zip.entries())) { if (name(entry, archive).equals(file)) { var bytes = new ByteArrayOutputStream(); long _ = copy(zip, entry, bytes, LARGEST_USERCONFIG); return bytes.toByteArray(); } } }
-return null;
-}
+    /** The content of one of its files; null if there is no such file. */
+    static byte @Nullable [] file(Path archive, Path file) throws IOException, CommandFailed {
+        try (ZipFile zip = open(archive)) {
+            for (ZipEntry entry : Collections.list(zip.entries())) {
+                if (name(entry, archive).equals(file)) {
+                    var bytes = new ByteArrayOutputStream();
+                    long _ = copy(zip, entry, bytes, LARGEST_USERCONFIG);
+                    return bytes.toByteArray();
+                }
+            }
+        }
+        return null;
+    }
 
     /** Fails if an upload unpacks to more than 64 MiB. The sizes that it declares may be wrong. */
     static void checkUpload(Path archive) throws IOException, CommandFailed {

@@ -1,27 +1,27 @@
 package safekit.node.admin.install;
 
-import safekit.linux.process.Script;
-import java.nio.file.Path;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.io.IOException;
-import safekit.node.script.Scripts;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
 import safekit.core.config.module.ModuleConfig;
-import java.util.TreeMap;
 import safekit.core.init.TemplateDeclaration;
-import java.nio.file.Files;
-import safekit.linux.process.ScriptRunner;
-import java.util.List;
-import safekit.linux.process.ScriptOutput;
-import java.util.Map;
 import safekit.linux.file.SpaceReserve;
+import safekit.linux.process.Script;
 import safekit.linux.process.ScriptEnd;
+import safekit.linux.process.ScriptOutput;
+import safekit.linux.process.ScriptRunner;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
-import safekit.api.Problem.Code;
+import safekit.node.script.Scripts;
 
 /** The actions of bin/setup in a template that has a declaration (docs/manual/templates.md). */
 public enum SetupScript {
@@ -42,7 +42,11 @@ public enum SetupScript {
     /** What this node lacks to run a configured module's application; empty if nothing. */
     public static String unmet(ModuleHome module, ModuleConfig config) throws IOException {
         try {
-            String _ = CHECK.run(module.home(), module.active(), Scripts.environment(module, config.user()));
+            String _ =
+                    CHECK.run(
+                            module.home(),
+                            module.active(),
+                            Scripts.environment(module, config.user()));
             return "";
         } catch (CommandFailed unmet) {
             return unmet.problem().cause();
@@ -50,7 +54,8 @@ public enum SetupScript {
     }
 
     /** Returns the output, which is empty if the module in this directory has no such script. */
-    String run(Home home, Path module, Map<String, String> values) throws IOException, CommandFailed {
+    String run(Home home, Path module, Map<String, String> values)
+            throws IOException, CommandFailed {
         Path bin = module.resolve("bin");
         Path script = Scripts.find(bin, "setup");
         if (script == null || Files.notExists(module.resolve(TemplateDeclaration.FILE))) {
@@ -60,17 +65,32 @@ public enum SetupScript {
         environment.put("SAFE", home.safe().toString());
         environment.put("SAFEBIN", home.bin().toString());
         String action = name().toLowerCase(Locale.ROOT);
-        Path file = SpaceReserve.create(home.var(), () -> Files.createTempFile(home.var(), "setup", ".out"));
+        Path file =
+                SpaceReserve.create(
+                        home.var(), () -> Files.createTempFile(home.var(), "setup", ".out"));
         try {
             var output = new ScriptOutput.ToFile(file, LONGEST_OUTPUT);
             var end = new CompletableFuture<ScriptEnd>();
-            var _ = ScriptRunner.start(new Script(script, List.of(action), environment, bin, output, timeout, GRACE), _ -> {}, end::complete);
+            var _ =
+                    ScriptRunner.start(
+                            new Script(
+                                    script,
+                                    List.of(action),
+                                    environment,
+                                    bin,
+                                    output,
+                                    timeout,
+                                    GRACE),
+                            _ -> {},
+                            end::complete);
             ScriptEnd how = end.join();
             String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
             if (how.equals(new ScriptEnd.Exited(0))) {
                 return text;
             }
-            throw new CommandFailed(Code.FAILED, "the template's script setup " + action + " failed").because(reason(how, text));
+            throw new CommandFailed(
+                            Code.FAILED, "the template's script setup " + action + " failed")
+                    .because(reason(how, text));
         } finally {
             Files.delete(file);
         }
@@ -78,9 +98,11 @@ public enum SetupScript {
 
     private String reason(ScriptEnd end, String output) {
         return switch (end) {
-            case ScriptEnd.Exited(int code) -> output.isEmpty() ? "setup ended with " + code : output;
+            case ScriptEnd.Exited(int code) ->
+                    output.isEmpty() ? "setup ended with " + code : output;
             case ScriptEnd.NotStarted(String reason) -> reason;
-            case ScriptEnd.TimedOut _, ScriptEnd.Killed _ -> "setup did not end within " + timeout.toSeconds() + " s";
+            case ScriptEnd.TimedOut _, ScriptEnd.Killed _ ->
+                    "setup did not end within " + timeout.toSeconds() + " s";
         };
     }
 }

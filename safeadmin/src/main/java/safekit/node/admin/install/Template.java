@@ -1,28 +1,35 @@
 package safekit.node.admin.install;
 
-import java.nio.file.Path;
-import safekit.node.home.Home;
-import safekit.node.disk.FileTree;
-import safekit.api.CommandFailed;
-import java.util.Map;
-import safekit.core.init.TemplateDeclaration;
-import java.nio.file.Files;
 import java.io.IOException;
-import safekit.core.config.xml.XmlBytes;
-import safekit.core.config.Parsed;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.core.config.Finding;
+import safekit.core.config.Parsed;
+import safekit.core.config.xml.XmlBytes;
+import safekit.core.init.TemplateDeclaration;
+import safekit.node.disk.FileTree;
+import safekit.node.home.Home;
 
 /** A {@code .safe} file from which {@code init} creates a module. */
 public record Template(Path archive, String userconfig, TemplateDeclaration declaration) {
     static Template read(Path archive) throws IOException, CommandFailed {
-        String xml = usable(XmlBytes.decode(archive + ": conf/userconfig.xml", ModuleArchive.userconfig(archive)));
+        String xml =
+                usable(
+                        XmlBytes.decode(
+                                archive + ": conf/userconfig.xml",
+                                ModuleArchive.userconfig(archive)));
         byte[] declared = ModuleArchive.file(archive, Path.of(TemplateDeclaration.FILE));
         if (declared == null) {
             return new Template(archive, xml, TemplateDeclaration.implicit(xml));
         }
         String file = archive + ": " + TemplateDeclaration.FILE;
-        return new Template(archive, xml, usable(TemplateDeclaration.read(file, usable(XmlBytes.decode(file, declared)))));
+        return new Template(
+                archive,
+                xml,
+                usable(TemplateDeclaration.read(file, usable(XmlBytes.decode(file, declared)))));
     }
 
     private static <T> T usable(Parsed<T> parsed) throws CommandFailed {
@@ -35,7 +42,8 @@ public record Template(Path archive, String userconfig, TemplateDeclaration decl
     }
 
     /** Runs its {@link SetupScript} from a temporary copy, and returns the output. */
-    public String run(Home home, SetupScript action, Map<String, String> values) throws IOException, CommandFailed {
+    public String run(Home home, SetupScript action, Map<String, String> values)
+            throws IOException, CommandFailed {
         if (declaration.isImplicit()) {
             return "";
         }

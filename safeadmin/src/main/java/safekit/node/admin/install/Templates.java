@@ -1,6 +1,5 @@
 package safekit.node.admin.install;
 
-import safekit.core.init.TemplateDeclaration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +20,7 @@ import safekit.api.config.TemplateList;
 import safekit.core.config.Parsed;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleReader;
-import safekit.core.config.xml.XmlBytes;
+import safekit.core.init.TemplateDeclaration;
 import safekit.node.home.Home;
 
 /** Finds the {@code .safe} files below {@code SAFE/Application_Modules}, including backups. */
@@ -45,9 +44,17 @@ public record Templates(Home home) {
         String directory = name.getName(0).toString();
         String category = CATEGORIES.contains(directory) ? directory : "other";
         try {
-            Template template = Template.read(file); String xml = template.userconfig(); TemplateDeclaration declared = template.declaration();
+            Template template = Template.read(file);
+            String xml = template.userconfig();
+            TemplateDeclaration declared = template.declaration();
             return new TemplateList.Template(
-                    name.toString(), mode(xml), isBackup(file), null, category, declared.isImplicit() ? description(xml) : declared.description(), declared.isImplicit() ? null : declared.title());
+                    name.toString(),
+                    mode(xml),
+                    isBackup(file),
+                    null,
+                    category,
+                    declared.isImplicit() ? description(xml) : declared.description(),
+                    declared.isImplicit() ? null : declared.title());
         } catch (CommandFailed | IOException e) {
             return new TemplateList.Template(
                     name.toString(), null, isBackup(file), e.getMessage(), category, null, null);
@@ -82,8 +89,6 @@ public record Templates(Home home) {
         }
         return config.mode().name().toLowerCase(Locale.ROOT);
     }
-
-    
 
     /** The files whose path ends with this name, with or without its suffix; backups last. */
     List<Path> named(String name) throws IOException {
