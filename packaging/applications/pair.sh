@@ -11,7 +11,7 @@ for file in packaging/applications/scenarios/*.sh; do
 done
 password="it's a \"\$secret\\ é"
 # shellcheck disable=SC2034 # for hosts.sh: libvirt and Docker must not tune the machine's kernel
-writable=network TRIAL_NSPAWN_OPTIONS="--bind=$hosts/cloud:/cloud"
+writable=network TRIAL_NSPAWN_OPTIONS="--bind=$hosts/cloud:/cloud --bind-ro=/sys/fs/ext4"
 helpers=()
 
 root_file_system() {

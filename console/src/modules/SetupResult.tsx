@@ -4,7 +4,7 @@ import { Link } from 'react-router';
 import type { Job } from '../api/jobs';
 import type { Schema } from '../api/types';
 import { Command } from '../ui/Command';
-import { JobProgress } from '../ui/JobProgress';
+import { Output } from '../ui/Output';
 import { StartOffer } from '../wizard/StartOffer';
 
 /** What is left to do once a module has been created from the catalog. */
@@ -17,7 +17,6 @@ export function SetupResult(props: { job: Job; connected: string; onClose: () =>
       <Alert variant="success" isInline component="h2" title={t('setup.created', { module })}>
         {t('setup.source', { node: props.connected })}
       </Alert>
-      <JobProgress job={props.job} />
       <StartOffer module={module} />
       {connection && (
         <div role="group" aria-label={t('setup.connect')}>
@@ -31,6 +30,7 @@ export function SetupResult(props: { job: Job; connected: string; onClose: () =>
           {t('setup.back')}
         </Button>
       </Flex>
+      <Output text={props.job.steps.map(({ text }) => text).join('\n')} />
     </Stack>
   );
 }

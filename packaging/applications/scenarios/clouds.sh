@@ -13,8 +13,8 @@ cloud_url() { echo "redis://$(connection "$1" | xargs)"; }
 start_router() { # address
     local program
     for program in aws curl; do put_both /usr/local/bin/$program 755 <packaging/applications/cloud-stand-in; done
-    both sed -i "/^ExecStart=/a ExecStartPost=ip route add $1 via 10.1.0.254" /etc/systemd/system/address.service
-    both ip route replace "$1" via 10.1.0.254
+    both sed -i "/^ExecStart=/a ExecStartPost=ip route replace 192.0.2.0/24 via 10.1.0.254" /etc/systemd/system/address.service
+    both ip route replace 192.0.2.0/24 via 10.1.0.254
     outside sysctl -q net.ipv4.ip_forward=1 net.ipv4.conf.{all,br0}.send_redirects=0
     echo 9 >"$hosts/cloud/$1"
     while sleep 1 && [ -d "$hosts" ]; do
@@ -50,6 +50,18 @@ hetzner_init() {
 }
 azure_init() { cloud_init azure 10.1.0.254 7003 && start_balancer azure 7003; }
 gcp_init() { cloud_init gcp 10.1.0.254 7004 && start_balancer gcp 7004; }
+
+route_returns() { # scenario, address
+    step "$1: the primary takes the address back when the other node rejoins"
+    paired "$1"
+    logged stop.log on "$secondary" safekit stop -m "$1"
+    reaches "$primary" "$1" 'ALONE Ready'
+    echo "${secondary#node}" >"$hosts/cloud/$2"
+    logged start.log on "$secondary" safekit start -m "$1"
+    await 200 grep -x "${primary#node}" "$hosts/cloud/$2"
+}
+aws_faults() { route_returns aws 192.0.2.1; }
+hetzner_faults() { route_returns hetzner 192.0.2.2; }
 
 cloud_write() { client redis-cli -e -u "$(cloud_url "$1")" rpush numbers "$2"; }
 cloud_read() { client redis-cli -u "$(cloud_url "$1")" lrange numbers 0 -1; }

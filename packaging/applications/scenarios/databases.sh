@@ -35,8 +35,12 @@ newpostgresql_read() { pg newpostgresql 'table numbers'; }
 browser_init() {
     both systemctl enable --now postgresql
     logged web.log on node1 safekit webservercfg -passwd "$password"
-    PASSWORD=$password CONNECTION_FILE=$hosts/browser.init \
-        logged browser.log nsenter --net --target "$(first node1 | cut -d ' ' -f 1)" packaging/npm-run catalog
+    # The tests' browser may contact only the loopback address.
+    printf '%s\n' global 'maxconn 50' 'listen console' 'bind 127.0.0.1:9453' 'server node1 10.1.0.1:9453' >"$hosts/console.cfg"
+    ip netns exec "$net" haproxy -f "$hosts/console.cfg" >"$hosts/console.proxy" 2>&1 &
+    helpers+=($!)
+    await 60 http -k https://127.0.0.1:9453/login
+    PASSWORD=$password CONNECTION_FILE=$hosts/browser.init logged browser.log outside packaging/npm-run catalog
 }
 browser_write() { pg browser "$insert ($1)"; }
 browser_read() { pg browser 'table numbers'; }

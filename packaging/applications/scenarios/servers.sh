@@ -50,7 +50,8 @@ printf 'Content-Type: text/plain\r\n\r\n'
 cat /data/numbers
 END
     install /dev/stdin "$root/serve" <<<$'#!/bin/busybox sh\ntrap exit TERM\nhttpd -f -p 8000 -h /www &\nwait'
-    tar -C "$root" -c . | logged image.log on node1 "$1" import -c 'CMD ["/serve"]' -c 'EXPOSE 8000' - localhost/numbers:1
+    tar -C "$root" -c . | logged image.log on node1 "$1" import -c 'CMD ["/serve"]' -c 'EXPOSE 8000' \
+        -c 'VOLUME /data' - localhost/numbers:1
 }
 copy_container_image() { on node1 "$1" save localhost/numbers:1 | logged image.log on node2 "$1" load; }
 
@@ -62,6 +63,10 @@ container_init() {
     refuses 'node2 does not have the image .* podman pull localhost/numbers:1' "${options[@]}"
     copy_container_image podman
     refuses 'remove --restart' "${options[@]}" --set RUN_OPTIONS=--restart=always
+    refuses 'stores in /data would be lost' "${options[@]}" --set MOUNT=/date
+    logged other.log on node2 podman create --name other --restart=always -v /srv/container:/data localhost/numbers:1
+    refuses 'other uses /srv/container on node2' "${options[@]}"
+    logged other.log on node2 podman rm other
     init container "${options[@]}"
 }
 container_write() { http "http://10.1.0.111:8000/cgi-bin/n?$1" | grep -qx "$1"; }

@@ -4,5 +4,5 @@
   <parameter name="DIRECTORY" label="Data directory"/>
   <parameter name="CONFIGURATION" label="Configuration directory, which is replicated too" type="replicated"/>
   <parameter name="PORT" label="TCP port on which Redis listens" type="port"/>
-  <parameter name="PASSWORD" label="Its password; if it has none, the one that all clients will need"/>
+  <parameter name="PASSWORD" label="Its password; if it has none, the one that all clients will need at once"/>
 </template>

@@ -139,7 +139,7 @@ public final class InitOperations {
             SUBJECT.action("init", Role.ADMIN, InitOutcome.class)
                     .summary("create a module on all its nodes, and a cluster if there is none")
                     .description(
-                            "It asks for whatever is not given as an option and checks each answer on all nodes. It replaces nothing and starts nothing; at the end it prints the commands that start the module.")
+                            "It asks for whatever is not given as an option and checks each answer on all nodes. It replaces no module, but a template may adjust the settings of its application. At the end it prints the commands that start the module.")
                     .with(ANSWERS)
                     .with(
                             YES,

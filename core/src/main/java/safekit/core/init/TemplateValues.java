@@ -136,6 +136,13 @@ public final class TemplateValues {
         return all;
     }
 
+    private boolean isReplicatedAlready(TemplateParameter parameter) {
+        String path = value(parameter.name()) + "/";
+        return parameter.type() == TemplateParameter.Type.REPLICATED
+                && TypedAnswers.directories(value(TemplateParameter.DIRECTORY)).stream()
+                        .anyMatch(each -> path.startsWith(each + "/"));
+    }
+
     /**
      * Writes the values into userconfig.xml, except those that have an option of their own. A
      * parameter that the setup script has added becomes a variable of the scripts.
@@ -151,8 +158,7 @@ public final class TemplateValues {
         }
         for (TemplateParameter each : parameters()) {
             String value = value(each.name());
-            if (value.isEmpty()) {
-                continue;
+            if (value.isEmpty() || isReplicatedAlready(each)) { continue;
             }
             if (each.type() == TemplateParameter.Type.REPLICATED) {
                 xml =

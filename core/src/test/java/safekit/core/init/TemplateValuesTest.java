@@ -103,6 +103,12 @@ class TemplateValuesTest {
     }
 
     @Test
+    void a_directory_is_not_replicated_twice() throws IOException {
+        TemplateValues values = values("mariadb", "CONFIGURATION=/etc/mysql", "DIRECTORY=/var/lib/mysql /etc/mysql");
+        assertThat(values.fill(userconfig("mariadb"))).doesNotContain("/etc/mysql");
+    }
+
+    @Test
     void a_macro_is_set_however_it_is_written() {
         String comment = "<!-- <macro name=\"A\" value=\"0\"/> -->";
         assertThat(FilledTemplate.with(comment + "<macro value='1'\r\n name = 'A' />", "A", "2"))

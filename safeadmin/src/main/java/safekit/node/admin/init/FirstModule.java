@@ -45,7 +45,7 @@ import safekit.node.local.Answer;
 
 /**
  * Creates a module from a template and applies it on all its nodes, after creating a cluster if
- * there is none. Nothing that exists is replaced, and nothing is started.
+ * there is none. No module is replaced or started.
  *
  * @param here runs a request on this node
  */
