@@ -3676,7 +3676,7 @@ paths:
       tags:
       - modules
       summary: Create a module on all its nodes, and a cluster if there is none
-      description: It asks for whatever is not given as an option and checks each answer on all nodes. It replaces nothing and starts nothing; at the end it prints the commands that start the module.
+      description: It asks for whatever is not given as an option and checks each answer on all nodes. It replaces no module, but a template may adjust the settings of its application. At the end it prints the commands that start the module.
       x-role: Admin
       x-operation: init
       x-command: safekit init

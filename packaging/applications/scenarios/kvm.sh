@@ -74,7 +74,10 @@ kvm_faults() {
     verify kvm
     [ "$(guest_boots)" = "$boots" ] || fail "the guest has rebooted"
 
+    logged stop.log on node1 safekit module stop -m kvm
     edit kvm 's/<heart>/<heart timeout="10s">/'
+    logged start.log on node1 safekit module start -m kvm
+    paired kvm
     for command in 'virsh save' 'mv /srv/vms'; do lose_power_after primary "$command"; done
     for command in 'virsh restore' 'rm -f /srv/vms' 'sync /srv/vms' 'virsh resume'; do lose_power_after secondary "$command"; done
     for ((round = 2; round <= ${KVM_POWER_LOSSES:-10}; round++)); do
