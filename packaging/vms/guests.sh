@@ -147,7 +147,10 @@ remove_guests() {
     set +e
     for guest in "${guests[@]}"; do
         if is_off "$guest"; then continue; fi
-        if [ $code != 0 ]; then on "$guest" safekit status; fi
+        if [ $code != 0 ]; then
+            on "$guest" safekit status
+            on "$guest" safekit log -A -m db >"$work/$guest.module-log"
+        fi
         on "$guest" journalctl --merge --no-pager >"$work/$guest.journal"
     done </dev/null
     ip netns pids "$net" | xargs -r kill -KILL 2>/dev/null

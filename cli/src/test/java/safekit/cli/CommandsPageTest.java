@@ -58,18 +58,11 @@ class CommandsPageTest {
 
     private static String table(Group group) {
         var table = new StringBuilder("\n| command | role | what it does |\n|---|---|---|\n");
-        var explained = new HashSet<String>();
+        
         for (Operation<?> command : Commands.in(group)) {
             var syntax = new Syntax(command);
-            var text = new StringBuilder(prose(syntax.paragraph()));
-            for (Parameter<?> each : syntax.shownParameters()) {
-                String explanation = Syntax.explanation(each);
-                String line = asCode(Syntax.written(each)) + ": " + prose(explanation);
-                if (!Syntax.isCommon(each) && !explanation.isEmpty() && explained.add(line)) {
-                    text.append("<br>").append(line);
-                }
-            }
-            String form = syntax.brief().replace(" [-o text|json]", "");
+            String text = prose(syntax.paragraph());
+String form = syntax.brief().replace(" [-o text|json]", "");
             table.append(
                     "| %s | %s | %s |\n".formatted(asCode(form), command.role().title(), text));
         }

@@ -158,7 +158,8 @@ public final class TemplateValues {
         }
         for (TemplateParameter each : parameters()) {
             String value = value(each.name());
-            if (value.isEmpty() || isReplicatedAlready(each)) { continue;
+            if (value.isEmpty() || isReplicatedAlready(each)) {
+                continue;
             }
             if (each.type() == TemplateParameter.Type.REPLICATED) {
                 xml =

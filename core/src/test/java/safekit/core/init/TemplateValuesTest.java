@@ -104,7 +104,11 @@ class TemplateValuesTest {
 
     @Test
     void a_directory_is_not_replicated_twice() throws IOException {
-        TemplateValues values = values("mariadb", "CONFIGURATION=/etc/mysql", "DIRECTORY=/var/lib/mysql /etc/mysql");
+        TemplateValues values =
+                values(
+                        "mariadb",
+                        "CONFIGURATION=/etc/mysql",
+                        "DIRECTORY=/var/lib/mysql /etc/mysql");
         assertThat(values.fill(userconfig("mariadb"))).doesNotContain("/etc/mysql");
     }
 
