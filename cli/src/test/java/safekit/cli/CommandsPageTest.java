@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
@@ -18,7 +17,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import safekit.api.Operation;
 import safekit.api.Operation.Group;
-import safekit.api.Parameter;
 import safekit.core.base.ModuleState;
 import safekit.core.problem.Severity;
 
@@ -58,11 +56,11 @@ class CommandsPageTest {
 
     private static String table(Group group) {
         var table = new StringBuilder("\n| command | role | what it does |\n|---|---|---|\n");
-        
+
         for (Operation<?> command : Commands.in(group)) {
             var syntax = new Syntax(command);
             String text = prose(syntax.paragraph());
-String form = syntax.brief().replace(" [-o text|json]", "");
+            String form = syntax.brief().replace(" [-o text|json]", "");
             table.append(
                     "| %s | %s | %s |\n".formatted(asCode(form), command.role().title(), text));
         }
