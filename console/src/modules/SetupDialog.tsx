@@ -61,7 +61,9 @@ export function SetupDialog({ template, connected, onCreated, onClose }: Props) 
   );
 
   async function create() {
-    onCreated(await runJob(api().POST('/init', { body: initRequest(template.name, answers) })));
+    const request = api().POST('/init', { body: initRequest(template.name, answers) });
+    // Only a dry run is answered without a job.
+    onCreated(await runJob(request as Promise<{ data?: Job }>));
   }
 
   return (
