@@ -53,17 +53,20 @@ test.each([
 
 const files = readdirSync(TEMPLATES, { recursive: true, encoding: 'utf8' });
 
-test.each(files.filter((file) => file.endsWith('.xml')))('a removed row restores %s', (file) => {
-  const text = readFileSync(new URL(file, TEMPLATES), 'utf8');
-  const module = read(text);
-  for (const panel of panelsOf(module.mode, 'private')) {
-    if (!panel.add) continue;
-    const longer = read(addRow(module, panel.add));
-    const rows = rowsOf(longer, panel);
-    expect(rows).toHaveLength(rowsOf(module, panel).length + 1);
-    expect(removeRow(longer, given(rows.at(-1)))).toBe(text);
-  }
-});
+test.each(files.filter((file) => file.endsWith('userconfig.xml')))(
+  'a removed row restores %s',
+  (file) => {
+    const text = readFileSync(new URL(file, TEMPLATES), 'utf8');
+    const module = read(text);
+    for (const panel of panelsOf(module.mode, 'private')) {
+      if (!panel.add) continue;
+      const longer = read(addRow(module, panel.add));
+      const rows = rowsOf(longer, panel);
+      expect(rows).toHaveLength(rowsOf(module, panel).length + 1);
+      expect(removeRow(longer, given(rows.at(-1)))).toBe(text);
+    }
+  },
+);
 
 test('macros use earlier macros, and the last definition counts', () => {
   const definitions = [

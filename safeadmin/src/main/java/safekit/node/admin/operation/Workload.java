@@ -31,6 +31,7 @@ public enum Workload {
                     "module validate",
                     "module impact",
                     "module data",
+                    "init questions",
                     "init verify",
                     "module templates",
                     "module file list",
