@@ -197,6 +197,9 @@ public record DrillReport(
     private static void printFailure(Failure failure, Printer out) {
         out.line(out.paint(Printer.Highlight.BAD, failure.what() + "."));
         out.line("  " + failure.cause());
+        if (failure.diagnostics() != null) {
+            failure.diagnostics().lines().forEach(line -> out.line("  [" + line + "]"));
+        }
         for (Remedy step : failure.steps()) {
             out.line("    on %s:  %s".formatted(step.node(), step.command()));
         }

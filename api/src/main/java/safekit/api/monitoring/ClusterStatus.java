@@ -176,7 +176,9 @@ public record ClusterStatus(
                     severity,
                     module,
                     what,
-                    cause,
+                    diagnostics == null
+                            ? cause
+                            : cause + " [" + diagnostics.replace('\n', ' ') + "]",
                     steps.stream().map(Remedy::step).toList(),
                     id,
                     code,

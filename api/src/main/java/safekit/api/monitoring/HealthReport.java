@@ -110,6 +110,9 @@ public record HealthReport(
         if (!finding.remedy().isEmpty()) {
             out.line("  " + printable(finding.remedy()));
         }
+        if (finding.diagnostics() != null) {
+            finding.diagnostics().lines().forEach(line -> out.line("  [" + line + "]"));
+        }
         for (Remedy step : finding.steps()) {
             if (!step.when().isEmpty()) {
                 out.line("  " + printable(step.when()) + ":");
