@@ -191,19 +191,31 @@ public final class ModuleLog implements AutoCloseable {
         return transition(file, "id", id + 1);
     }
 
+    /**
+     * All queries must see the same lines. Between two connections, the log may be cleaned, or its
+     * WAL may become unreadable on a full disk.
+     */
     private static Transition transition(Path file, String column, long limit) throws SQLException {
+        try (Connection connection = Sqlite.read(file)) {
+            Sqlite.execute(connection, "BEGIN");
+            return transition(connection, column, limit);
+        }
+    }
+
+    private static Transition transition(Connection log, String column, long limit)
+            throws SQLException {
         String before = "SELECT %s FROM log WHERE key = %d AND %s < ? ORDER BY id DESC LIMIT %d";
         int local = Message.LOCAL_STATE.key();
-        var states = query(file, before.formatted(COLUMNS, local, column, 1), limit);
+        var states = query(log, before.formatted(COLUMNS, local, column, 1), limit);
         if (states.isEmpty()) {
             return Transition.NONE;
         }
         LogEntry state = states.getFirst();
         String following = "SELECT %s FROM log WHERE cause = ? ORDER BY id".formatted(COLUMNS);
-        List<LogEntry> chain = state.cause() == 0 ? states : query(file, following, state.cause());
+        List<LogEntry> chain = state.cause() == 0 ? states : query(log, following, state.cause());
         int remote = Message.REMOTE_STATE.key();
         long end = chain.getLast().id();
-        var others = query(file, before.formatted(COLUMNS, remote, "id", MOST_REMOTE), end);
+        var others = query(log, before.formatted(COLUMNS, remote, "id", MOST_REMOTE), end);
         return new Transition(state.id(), chain, others.reversed());
     }
 
@@ -225,9 +237,15 @@ public final class ModuleLog implements AutoCloseable {
 
     private static List<LogEntry> query(Path file, String text, Object... parameters)
             throws SQLException {
+        try (Connection connection = Sqlite.read(file)) {
+            return query(connection, text, parameters);
+        }
+    }
+
+    private static List<LogEntry> query(Connection connection, String text, Object... parameters)
+            throws SQLException {
         var entries = new ArrayList<LogEntry>();
-        try (Connection connection = Sqlite.read(file);
-                PreparedStatement statement = connection.prepareStatement(text)) {
+        try (PreparedStatement statement = connection.prepareStatement(text)) {
             for (int i = 0; i < parameters.length; i++) {
                 statement.setObject(i + 1, parameters[i]);
             }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.core.generation.Boot;
@@ -66,6 +67,31 @@ final class StoresTest {
             assertThat(found.remote()).hasSize(1);
             long earlier = found.chain().getLast().dateMicros();
             assertThat(ModuleLog.transition(file, earlier)).isEqualTo(ModuleLog.Transition.NONE);
+        }
+    }
+
+    @Test
+    void a_transition_is_complete_while_the_log_changes() throws Exception {
+        Path file = directory.resolve("log.db");
+        try (var log = new ModuleLog(file)) {
+            log.write(STATE, 7);
+            assertThat(log.flush(60_000)).isTrue();
+        }
+        try (var writer = Sqlite.write(file, ModuleLog.SCHEMA)) {
+            var reader =
+                    new FutureTask<>(
+                            () -> {
+                                for (int round = 0; round < 50; round++) {
+                                    assertThat(ModuleLog.transition(file, Long.MAX_VALUE).chain())
+                                            .hasSize(1);
+                                }
+                                return true;
+                            });
+            Thread.ofPlatform().start(reader);
+            while (!reader.isDone()) {
+                Sqlite.execute(writer, "UPDATE log SET cause = cause + 1");
+            }
+            assertThat(reader.get()).isTrue();
         }
     }
 
