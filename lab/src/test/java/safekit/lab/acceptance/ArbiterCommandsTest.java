@@ -181,7 +181,8 @@ class ArbiterCommandsTest {
     void the_reports_follow_the_arbiter_and_their_advice_works() {
         init().orThrow();
         startPair();
-        paste(node1, node1.safekit("healthcheck").out());
+        // Its other advice, such as a drill or a start at boot, is not about the arbiter.
+        paste(node1, node1.safekit("healthcheck").out().replaceAll(".*safekit (?!arbiter).*", ""));
         for (Node node : servers.nodes()) {
             var _ = awaitStatus(node, "protection by arbiter node3, working.", "All is well.");
         }

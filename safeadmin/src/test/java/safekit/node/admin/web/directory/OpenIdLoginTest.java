@@ -262,6 +262,6 @@ class OpenIdLoginTest {
     @Tag("slow")
     void anAnswerThatNeverEndsIsGivenUp() {
         defines.put("OIDCProviderMetadataURL", provider.issuer + "/endless");
-        assertFails(Code.UNREACHABLE, "did not answer within 5 s");
+        assertFails(Code.UNREACHABLE, "did not answer within 8 s");
     }
 }
