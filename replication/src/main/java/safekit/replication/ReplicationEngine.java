@@ -1,6 +1,7 @@
 package safekit.replication;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -33,6 +34,7 @@ import safekit.replication.secondary.Secondary;
 import safekit.replication.secondary.UnlockedTree;
 import safekit.replication.settings.Fatal;
 import safekit.replication.settings.Figures;
+import safekit.replication.settings.FrozenFiles;
 import safekit.replication.settings.ReplicationSettings;
 import safekit.replication.settings.Report;
 import safekit.replication.settings.Tuning;
@@ -144,15 +146,14 @@ public final class ReplicationEngine implements AutoCloseable {
                         report,
                         verifications);
         connection = new Connection(settings, endpoint, refusals, traffic, report, arrivals);
-        inquiries =
-                new Inquiries(
-                        sender,
-                        tree,
-                        log,
-                        reintegration,
-                        verifications,
-                        () -> verifications.ask(connection.current(), following));
+        inquiries = new Inquiries(sender, tree, log, reintegration, verifications, this::verify);
         begin();
+    }
+
+    private String verify() {
+        return secondary.isFrozen()
+                ? "a backup is running"
+                : verifications.ask(connection.current(), following);
     }
 
     private void begin() {
@@ -360,6 +361,11 @@ public final class ReplicationEngine implements AutoCloseable {
     /** Answers an administrator's questions about the data. */
     public Inquiries inquiries() {
         return inquiries;
+    }
+
+    /** Keeps the files of this secondary unchanged for a backup, or fails with the reason. */
+    public FrozenFiles freeze(Path spoolDirectory, long spoolBytes) throws IOException {
+        return secondary.freeze(spoolDirectory, spoolBytes);
     }
 
     /** Ends sending or receiving. */

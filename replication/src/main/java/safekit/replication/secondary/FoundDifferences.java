@@ -61,6 +61,10 @@ public final class FoundDifferences {
                 (System.nanoTime() - begunNanos) / 1e9);
     }
 
+    synchronized boolean isRunning() {
+        return phase == Phase.RUNNING;
+    }
+
     public synchronized void differs(Difference difference) {
         if (phase == Phase.RUNNING) {
             count++;

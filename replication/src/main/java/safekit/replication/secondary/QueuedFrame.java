@@ -21,6 +21,17 @@ record QueuedFrame(
     /** A session, and the objects that belong to it. */
     record Session(long id, Receiver receiver, Applier applier) {}
 
+    private static final long FREEZE = -1;
+
+    /** The item at which a {@link Freeze} begins. */
+    static QueuedFrame freeze(Session session) {
+        return new QueuedFrame(session, null, 0, null, 0, 0, false, FREEZE);
+    }
+
+    boolean isFreeze() {
+        return link == null && checkpoint == FREEZE;
+    }
+
     int bytes() {
         return to - from;
     }

@@ -16,7 +16,7 @@ final class ReceiveBuffer {
         private final ByteBuffer bytes;
         private int waiting;
 
-        private Slab(ByteBuffer bytes) {
+        Slab(ByteBuffer bytes) {
             this.bytes = bytes;
         }
 

@@ -2,6 +2,7 @@ package safekit.replication.secondary;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,7 @@ import safekit.core.replication.Receiver;
 import safekit.core.wire.FrameReader;
 import safekit.core.wire.OperationCursor;
 import safekit.core.wire.Signal;
+import safekit.replication.settings.FrozenFiles;
 import safekit.replication.settings.Report;
 import safekit.replication.stream.Connection;
 import safekit.replication.stream.Link;
@@ -40,6 +43,7 @@ public final class Secondary {
         CLOSED
     }
 
+    private static final String ROLE_CHANGED = "this node has left its role as secondary";
     private static final long IDLE_NANOS = 1_000_000_000;
     private static final Duration HANGS = Duration.ofSeconds(10);
 
@@ -75,6 +79,7 @@ public final class Secondary {
     private volatile boolean closed;
     private final Thread applies;
     private QueuedFrame.@Nullable Session session;
+    private volatile @Nullable Freeze freeze;
 
     /**
      * Starts the thread that applies operations to this tree.
@@ -130,6 +135,7 @@ public final class Secondary {
                     unconfirmed.clear();
                     untold &= !mixture; // The sender's activity names it: it is copied again.
                     lost &= !mixture;
+                    abortFreeze(ROLE_CHANGED);
                     confirmations.begin();
                     var applier =
                             new Applier(tree, mixture, listener, this::tellCopied, verification);
@@ -144,6 +150,7 @@ public final class Secondary {
     public void end() {
         locked(
                 () -> {
+                    abortFreeze(ROLE_CHANGED);
                     untold |= failed;
                     failed = false;
                     rest();
@@ -166,6 +173,7 @@ public final class Secondary {
     /** Ends the applying thread. After this nothing changes the tree, unless the disk hangs. */
     public void close() {
         locked(() -> closed = true);
+        abortFreeze(ROLE_CHANGED);
         try {
             applies.join(HANGS);
         } catch (InterruptedException stop) {
@@ -180,6 +188,10 @@ public final class Secondary {
     public Outcome settled(long patienceNanos) {
         lock.lock();
         try {
+            abortFreeze(ROLE_CHANGED);
+            while (isFrozen() && !closed) {
+                changed.awaitUninterruptibly();
+            }
             long left = patienceNanos;
             rest();
             long end = backlog.end();
@@ -213,6 +225,85 @@ public final class Secondary {
         }
     }
 
+    // ---- backups
+
+    /** Freezes the files behind everything that was received so far, or fails with the reason. */
+    public FrozenFiles freeze(Path spoolDirectory, long spoolBytes) throws IOException {
+        lock.lock();
+        try {
+            QueuedFrame.Session now = session;
+            if (now == null || !accepts(now)) {
+                throw new IOException(ROLE_CHANGED);
+            }
+            if (!confirmations.onReceipt()) {
+                throw new IOException(
+                        "with async=\"none\", each change must be written to the secondary's files at once. Set async=\"second\" in <rfs>, and restart the module on the secondary");
+            }
+            if (isFrozen()) {
+                throw new IOException("another backup is running");
+            }
+            if (verification.isRunning()) {
+                throw new IOException("rfsverify is running");
+            }
+            var next = new Freeze(new Spool(spoolDirectory, spoolBytes), () -> locked(() -> {}));
+            freeze = next;
+            backlog.add(QueuedFrame.freeze(now));
+            changed.signalAll();
+            return next;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    public boolean isFrozen() {
+        Freeze latest = freeze;
+        return latest != null && !latest.isFinished();
+    }
+
+    private void abortFreeze(String why) {
+        Freeze latest = freeze;
+        if (latest != null) {
+            latest.abort(why);
+        }
+    }
+
+    /** The backlog as a freeze sees it. It never passes an item that {@link #rest} has queued. */
+    private final class SessionFrames implements Freeze.Frames {
+        private final QueuedFrame.Session frozen;
+
+        SessionFrames(QueuedFrame.Session frozen) {
+            this.frozen = frozen;
+        }
+
+        @Override
+        public @Nullable QueuedFrame poll(BooleanSupplier keepWaiting) {
+            lock.lock();
+            try {
+                while (!backlog.frameFollows(frozen) && keepWaiting.getAsBoolean()) {
+                    changed.awaitUninterruptibly();
+                }
+                return backlog.frameFollows(frozen) ? backlog.take() : null;
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        @Override
+        public void apply(QueuedFrame frame) throws IOException, Refused {
+            work(frame, frame.link());
+        }
+
+        @Override
+        public void free(QueuedFrame frame) {
+            locked(() -> backlog.free(frame));
+        }
+
+        @Override
+        public boolean isClosed() {
+            return closed;
+        }
+    }
+
     // ---- the reading thread
 
     /** Takes a frame that has arrived. Waits while too much is to be applied. */
@@ -237,6 +328,9 @@ public final class Secondary {
                 case ASYNC -> {
                     if (frame.signal() instanceof Signal.Async(boolean receipt)) {
                         confirmations.asked(receipt);
+                        if (!receipt) {
+                            abortFreeze("async was changed to none");
+                        }
                         confirmations.acknowledge(link, now.id(), now.receiver());
                         link.wake();
                     }
@@ -324,6 +418,10 @@ public final class Secondary {
     }
 
     private void work(QueuedFrame item, @Nullable Link link) throws IOException, Refused {
+        if (item.isFreeze()) {
+            Objects.requireNonNull(freeze).run(item.session(), new SessionFrames(item.session()));
+            return;
+        }
         if (link == null) {
             item.session().applier().rest();
             return;
@@ -382,6 +480,7 @@ public final class Secondary {
      * copied again.
      */
     private void fail(QueuedFrame.Session of, String why) {
+        abortFreeze(why);
         var matters = new boolean[1];
         locked(
                 () -> {
