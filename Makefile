@@ -26,7 +26,7 @@ checkout = rm -rf target/before && git clone -q . target/before && git -C target
 # Java compiles for speed here, as it does in use.
 LONG_LAB := mvn -B -pl lab test -Pacceptance -Dlab.java.options=
 
-.PHONY: help test test-all prepare-demo prepare-test prepare-packages unit check formatted lint format sim dist packages check-packages test-packages test-rpm test-month test-applications test-vms test-selinux test-images try-packages lab stories screenshot compatibility mixed-versions demo bench soak endurance days classes clean
+.PHONY: help test test-all prepare-demo prepare-test prepare-packages unit check formatted lint format sim dist packages check-packages test-packages test-rpm test-month test-bucket test-applications test-vms test-selinux test-images try-packages lab stories screenshot compatibility mixed-versions demo bench soak endurance days classes clean
 
 help:
 	@echo "make test     unit tests, the main acceptance tests and the main stories, then the time of each class"
@@ -43,6 +43,7 @@ help:
 	@echo "make test-rpm  rpm installs, upgrades and removes the .rpm on two hosts with systemd"
 	@echo "make test-packages  check-packages, a short pass of try-packages, and services under systemd"
 	@echo "make test-month  an administrator's first month with Debian's applications on two hosts with systemd"
+	@echo "make test-bucket  a bucket as arbiter, and backups, with MinIO, restic and PostgreSQL"
 	@echo "make test-applications  each template with its application through failovers: TEMPLATES=redis, DEB=file"
 	@echo "make test-vms  PostgreSQL through power-offs and other faults on guests with their own kernel: RELEASES='12 13', SCENARIOS=fencing, VMS_POWER_OFFS=10, DEB=file"
 	@echo "make try-packages  installs, upgrades and removes them on two hosts with systemd"
@@ -52,11 +53,11 @@ help:
 	@echo "make compatibility  the acceptance tests of the first release on today's tree: TEST as above"
 	@echo "make mixed-versions  a rolling upgrade from the last release without arbiters, which then gets one"
 	@echo "make demo     a failover on two hosts, a farm of three, then the web console: ARGS=--exit to end by itself"
-	@echo "make bench    figures and their baselines: AREA=console, failover, farm, footprint, replication, resync, sim, web; QUICK=1; for failover ONLY=arbiter,no_arbiter,load,takeover; for replication ONLY=jobs TARGETS=alone,sync BEFORE=commit"
+	@echo "make bench    figures and their baselines: AREA=bucket, console, failover, farm, footprint, replication, resync, sim, web; QUICK=1; for failover ONLY=arbiter,no_arbiter,load,takeover; for replication ONLY=jobs TARGETS=alone,sync BEFORE=commit"
 	@echo "make soak     what CI runs small at its full size, hours: SEEDS=200000 DAYS=500 ROUNDS=100 OPERATIONS=1000000"
 	@echo "make endurance  memory, descriptors, threads and SAFEVAR under switchovers and web users: MINUTES=60"
 	@echo "make days     days of a random administrator, a part of soak: DAYS=500 from SEED=1 on PAIRS=10, or ONLY=7,9"
-	@echo "make sim      simulation: SEEDS=100000, or SEED=7 to replay one with its trace, STEPS=3,8 of it; COMMIT=write or sync; WITH=arbiter or fencing"
+	@echo "make sim      simulation: SEEDS=100000, or SEED=7 to replay one with its trace, STEPS=3,8 of it; COMMIT=write or sync; WITH=arbiter, bucket or fencing"
 
 test: UNIT_OPTIONS = $(UNIT_QUICK)
 test: LAB_OPTIONS = $(LAB_QUICK)
@@ -116,6 +117,10 @@ test-month: packages
 	packaging/prepare try-packages
 	packaging/trial/healthcheck target/packages/*.deb
 	packaging/trial/month target/packages/*.deb
+
+test-bucket:
+	packaging/prepare bucket
+	$(MAKE) lab stories TEST='Bucket*Test,OffSiteBackupTest,BackupRunTest' STORY=bucket.story
 
 test-applications: $(if $(DEB),,packages)
 	for purpose in test try-packages applications vms; do packaging/prepare $$purpose || exit; done
@@ -190,6 +195,7 @@ soak: prepare-test $(BUILT)
 	$(MAKE) sim SEEDS=$(or $(SEEDS),200000) COMMIT=write
 	$(MAKE) sim SEEDS=$(or $(SEEDS),200000) COMMIT=sync
 	$(MAKE) sim SEEDS=$(or $(SEEDS),200000) WITH=arbiter
+	$(MAKE) sim SEEDS=$(or $(SEEDS),200000) WITH=bucket
 	$(MAKE) sim SEEDS=$(or $(SEEDS),200000) WITH=fencing
 	mvn -B -pl sim -am test -Dtest=FarmSeedsTest -Dsurefire.failIfNoSpecifiedTests=false \
 	    -Dsim.farm.seeds=10000 -Dsim.farm.nodes=64 -Dtest.timeout='3 h'

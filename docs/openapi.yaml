@@ -3596,6 +3596,417 @@ paths:
                 $ref: '#/components/schemas/DrillReport'
         default:
           $ref: '#/components/responses/Problem'
+  /modules/{module}/backup:
+    put:
+      operationId: putModuleBackup
+      tags:
+      - maintenance
+      summary: Set up or change the scheduled backups of a mirror
+      description: It creates the restic repository if necessary. With REPOSITORY it reads RESTIC_PASSWORD, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or prompts for them. Omitted settings stay as they are.
+      x-role: Admin
+      x-operation: backup set
+      x-command: safekit backup set -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                repository:
+                  type: string
+                  description: S3://BUCKET/PREFIX, sftp:USER@HOST:/PATH, or a directory that both nodes mount
+                password:
+                  type: string
+                  format: password
+                  description: The password that encrypts the repository
+                schedule:
+                  type: string
+                  description: A time of day, or the five time fields of a crontab line; by default 02:30
+                keep-daily:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  description: How many daily backups to keep; by default 7
+                keep-weekly:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  description: How many weekly backups to keep; by default 4
+                keep-monthly:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  description: How many monthly backups to keep; by default 12
+                spool:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  description: Abort the backup when the application has written this much; by default 1024
+                seconds:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  description: Abort the backup after this time; by default 14400
+                endpoint:
+                  type: string
+                  description: The server of a bucket that is not in Amazon S3
+                region:
+                  type: string
+                  description: The region of the bucket; by default us-east-1
+                proxy:
+                  type: string
+                  description: An HTTP proxy for the bucket, or none
+                access-key:
+                  type: string
+                  format: password
+                  description: The access key ID for the bucket
+                secret-key:
+                  type: string
+                  format: password
+                  description: The secret access key for the bucket
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              additionalProperties: false
+            example: {}
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+    delete:
+      operationId: deleteModuleBackup
+      tags:
+      - maintenance
+      summary: End the scheduled backups of a mirror
+      description: The nodes forget the password. The repository stays.
+      x-role: Admin
+      x-operation: backup off
+      x-command: safekit backup off -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: expect
+        in: query
+        description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+    get:
+      operationId: getModuleBackup
+      tags:
+      - maintenance
+      summary: Show the backup settings and the backups of a mirror
+      x-role: Monitor
+      x-operation: backup list
+      x-command: safekit backup list -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The result
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/BackupList'
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/backup/now:
+    post:
+      operationId: postModuleBackupNow
+      tags:
+      - maintenance
+      summary: Make the secondary take a backup now
+      x-role: Control
+      x-operation: backup now
+      x-command: safekit backup now -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              additionalProperties: false
+            example: {}
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/backup/restore:
+    post:
+      operationId: postModuleBackupRestore
+      tags:
+      - maintenance
+      summary: Restore a backup into its module or into a directory
+      description: Without --to it asks first, interrupts the application, and keeps the data that it replaces.
+      x-role: Admin
+      x-operation: backup restore
+      x-command: safekit backup restore -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                backup:
+                  type: string
+                  default: latest
+                  description: A backup that backup list shows
+                dryRun:
+                  type: boolean
+                  description: Check only, and change nothing
+                yes:
+                  type: boolean
+                  description: Replace the module's data without being asked
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              additionalProperties: false
+            example: {}
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                anyOf:
+                - allOf:
+                  - $ref: '#/components/schemas/JobReport'
+                  - properties:
+                      result:
+                        $ref: '#/components/schemas/Done'
+                - $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
+  /modules/{module}/backup/drill:
+    post:
+      operationId: postModuleBackupDrill
+      tags:
+      - maintenance
+      summary: Restore a backup to a scratch directory, verify it, and remove the copy
+      x-role: Admin
+      x-operation: backup drill
+      x-command: safekit backup drill -m AM
+      parameters:
+      - name: module
+        in: path
+        required: true
+        example: db
+        description: The module
+        schema:
+          type: string
+      - name: wait
+        in: query
+        description: Wait up to this many seconds for the job to end
+        schema:
+          type: integer
+          format: int32
+          minimum: 0
+      - name: Idempotency-Key
+        in: header
+        description: A retry with this key returns the same job
+        schema:
+          type: string
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                backup:
+                  type: string
+                  default: latest
+                  description: A backup that backup list shows
+                dryRun:
+                  type: string
+                  description: A shell command that checks the restored files; it runs as root in the scratch directory
+                expect:
+                  type: string
+                  description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
+              additionalProperties: false
+            example: {}
+      responses:
+        '200':
+          description: 'With wait: the job has ended'
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/JobReport'
+                - properties:
+                    result:
+                      $ref: '#/components/schemas/Done'
+        '202':
+          description: The job has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobReport'
+          headers:
+            Location:
+              schema:
+                type: string
+        default:
+          $ref: '#/components/responses/Problem'
   /modules/{module}/clean:
     post:
       operationId: postModuleClean
@@ -3717,7 +4128,7 @@ paths:
                   description: The other node of a mirror, in a cluster of more than two
                 arbiter:
                   type: string
-                  description: A third node that protects the mirror from split brain; by default none
+                  description: A third node or s3://BUCKET/PREFIX, which protects the mirror from split brain; by default none
                 ip:
                   type: string
                   description: The virtual IP address, which must be unused; ADDRESS%INTERFACE if it is outside the subnets of the nodes
@@ -3747,6 +4158,23 @@ paths:
                 source:
                   type: string
                   description: The node whose data is kept; by default this one, unless only the other has files
+                endpoint:
+                  type: string
+                  description: The server of a bucket that is not in Amazon S3
+                region:
+                  type: string
+                  description: The region of the bucket; by default us-east-1
+                proxy:
+                  type: string
+                  description: An HTTP proxy for the bucket, or none
+                access-key:
+                  type: string
+                  format: password
+                  description: The access key ID for the bucket
+                secret-key:
+                  type: string
+                  format: password
+                  description: The secret access key for the bucket
                 dryRun:
                   type: boolean
                   description: Check only, and change nothing
@@ -3858,7 +4286,7 @@ paths:
           type: string
       - name: arbiter
         in: query
-        description: A third node that protects the mirror from split brain; by default none
+        description: A third node or s3://BUCKET/PREFIX, which protects the mirror from split brain; by default none
         schema:
           type: string
       - name: ip
@@ -3906,6 +4334,33 @@ paths:
         description: The node whose data is kept; by default this one, unless only the other has files
         schema:
           type: string
+      - name: endpoint
+        in: query
+        description: The server of a bucket that is not in Amazon S3
+        schema:
+          type: string
+      - name: region
+        in: query
+        description: The region of the bucket; by default us-east-1
+        schema:
+          type: string
+      - name: proxy
+        in: query
+        description: An HTTP proxy for the bucket, or none
+        schema:
+          type: string
+      - name: access-key
+        in: query
+        description: The access key ID for the bucket
+        schema:
+          type: string
+          format: password
+      - name: secret-key
+        in: query
+        description: The secret access key for the bucket
+        schema:
+          type: string
+          format: password
       responses:
         '200':
           description: The result
@@ -4589,8 +5044,8 @@ paths:
       operationId: putModuleArbiter
       tags:
       - modules
-      summary: Let a third node protect a mirror from split brain
-      description: It writes the arbiter into userconfig.xml, replacing any other, and applies that on both nodes without interrupting the application. All three nodes must be reachable.
+      summary: Let a third node or a bucket protect a mirror from split brain
+      description: It writes the arbiter into userconfig.xml, replacing any other, and applies that on both nodes without interrupting the application. Both nodes and the arbiter must be reachable. For a bucket it reads AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or prompts for them.
       x-role: Admin
       x-operation: arbiter add
       x-command: safekit arbiter add NODE -m AM
@@ -4623,9 +5078,26 @@ paths:
               properties:
                 node:
                   type: string
-                  description: A node of the cluster that does not run the module
+                  description: A node of the cluster that does not run the module, or s3://BUCKET/PREFIX
                   examples:
                   - example
+                endpoint:
+                  type: string
+                  description: The server of a bucket that is not in Amazon S3
+                region:
+                  type: string
+                  description: The region of the bucket; by default us-east-1
+                proxy:
+                  type: string
+                  description: An HTTP proxy for the bucket, or none
+                access-key:
+                  type: string
+                  format: password
+                  description: The access key ID for the bucket
+                secret-key:
+                  type: string
+                  format: password
+                  description: The secret access key for the bucket
                 expect:
                   type: string
                   description: Fail with 412 unless the module is in this state, such as PRIM, PRIM Ready or node1=PRIM,node2=SECOND
@@ -8067,6 +8539,90 @@ components:
       - created
       - expired
       - modules
+    BackupList:
+      type: object
+      properties:
+        module:
+          type: string
+        plan:
+          $ref: '#/components/schemas/BackupPlan'
+        progress:
+          $ref: '#/components/schemas/BackupProgress'
+        next:
+          type: string
+        backups:
+          type: array
+          items:
+            $ref: '#/components/schemas/BackupListBackup'
+        error:
+          type: string
+      required:
+      - module
+      - backups
+    BackupListBackup:
+      type: object
+      properties:
+        id:
+          type: string
+        time:
+          type: string
+        node:
+          type: string
+      required:
+      - id
+      - time
+      - node
+    BackupPlan:
+      type: object
+      properties:
+        repository:
+          type: string
+        schedule:
+          type: string
+        keepDaily:
+          type: integer
+          format: int32
+        keepWeekly:
+          type: integer
+          format: int32
+        keepMonthly:
+          type: integer
+          format: int32
+        spoolMib:
+          type: integer
+          format: int32
+        seconds:
+          type: integer
+          format: int32
+      required:
+      - repository
+      - schedule
+      - keepDaily
+      - keepWeekly
+      - keepMonthly
+      - spoolMib
+      - seconds
+    BackupProgress:
+      type: object
+      properties:
+        coveredUntil:
+          type: integer
+          format: int64
+        node:
+          type: string
+        changedAt:
+          type: integer
+          format: int64
+        running:
+          type: boolean
+        error:
+          type: string
+      required:
+      - coveredUntil
+      - node
+      - changedAt
+      - running
+      - error
     BootSettings:
       type: object
       properties:

@@ -11,6 +11,7 @@ module safekit.api {
 
     exports safekit.api;
     exports safekit.api.account;
+    exports safekit.api.backup;
     exports safekit.api.catalog;
     exports safekit.api.config;
     exports safekit.api.cluster;

@@ -11,6 +11,7 @@ module safekit.core {
     requires static java.xml;
 
     exports safekit.core.anonymize;
+    exports safekit.core.backup;
     exports safekit.core.balance;
     exports safekit.core.base;
     exports safekit.core.bytes;

@@ -4,6 +4,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 module safekit.node {
     requires static transitive org.jspecify;
+    requires com.github.davidmoten.aws_lightweight_client_java;
     requires java.net.http;
     requires transitive java.sql;
     requires jdk.httpserver;
@@ -14,6 +15,7 @@ module safekit.node {
     requires transitive safekit.linux;
 
     exports safekit.node.address;
+    exports safekit.node.bucket;
     exports safekit.node.cluster;
     exports safekit.node.disk;
     exports safekit.node.errd;

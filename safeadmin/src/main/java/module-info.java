@@ -16,6 +16,8 @@ module safekit.node.admin {
     requires tools.jackson.jr.ob;
     requires unboundid.ldapsdk;
 
+    opens safekit.node.admin.backup to
+            tools.jackson.jr.ob;
     opens safekit.node.admin.notification to
             tools.jackson.jr.ob;
     opens safekit.node.admin.web.account to

@@ -20,7 +20,6 @@ import safekit.api.Operation;
 import safekit.api.Operation.Trait;
 import safekit.api.Parameter;
 import safekit.api.catalog.CleanupOperations;
-import safekit.api.catalog.DrillOperations;
 import safekit.api.catalog.InitOperations;
 import safekit.core.base.ModuleState;
 import safekit.core.local.LocalMessage.Request;
@@ -150,6 +149,9 @@ public final class Main {
             words.add(password.key() + "=" + secrets.ask(password, Terminal.isInput(), System.in));
         }
         secrets.askForDashes(words, Terminal.isInput(), System.in);
+        if (Credentials.concern(operation)) {
+            Credentials.addTo(words);
+        }
         words.add("text=" + secrets.mask(arguments));
         words.add("pid=" + ProcessHandle.current().pid());
         boolean json = words.contains("output=json");
@@ -167,10 +169,8 @@ public final class Main {
         if (urls != null && OtherCluster.isNamed(urls, var)) {
             return OtherCluster.ofThisProcess(safe).run(urls, operation, words);
         }
-        if (operation.name().equals(DrillOperations.DRILL.name())
-                && !json
-                && DrillConsent.isNeeded(words)) {
-            return DrillConsent.ask(socket, request(operation, words));
+        if (!json && Consent.isNeeded(operation, words)) {
+            return Consent.ask(socket, request(operation, words));
         }
         if (Collector.runs(operation, arguments)) {
             return Collector.run(safe, var, request(operation, words));

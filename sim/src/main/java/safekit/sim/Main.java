@@ -18,8 +18,8 @@ import safekit.sim.report.Excuse;
  * The command of {@code make sim}. Options: {@code --seeds N}, {@code --from S}, {@code --seed S}
  * (one seed with its trace), {@code --steps 3,8} (only these of it), {@code --without RULE}, {@code
  * --without-data} (a module that replicates nothing), {@code --commit write|sync} (otherwise each
- * seed draws its mode), {@code --arbiter}, {@code --fencing}, {@code --first} (stop at the first
- * violation), {@code --hash}.
+ * seed draws its mode), {@code --arbiter}, {@code --bucket}, {@code --fencing}, {@code --first}
+ * (stop at the first violation), {@code --hash}.
  */
 public final class Main {
     private Main() {}
@@ -48,7 +48,7 @@ public final class Main {
                 case "--without" -> removed.add(SafetyRule.valueOf(arguments[++i]));
                 case "--without-data" -> data = false;
                 case "--commit" -> commit = commit(arguments[++i]);
-                case "--arbiter" -> protection = Protection.Kind.ARBITER;
+                case "--arbiter", "--bucket" -> protection = Protection.Kind.ARBITER;
                 case "--fencing" -> protection = Protection.Kind.FENCING;
                 case "--first" -> first = true;
                 case "--hash" -> hash = true;
@@ -58,7 +58,15 @@ public final class Main {
                 }
             }
         }
-        var options = new SimulationOptions(one, removed, List.of(), data, commit, protection);
+        var options =
+                new SimulationOptions(
+                        one,
+                        removed,
+                        List.of(),
+                        data,
+                        commit,
+                        protection,
+                        List.of(arguments).contains("--bucket"));
         System.exit(one ? replay(from, steps, options, hash) : many(from, seeds, options, first));
     }
 
@@ -126,10 +134,7 @@ public final class Main {
                                 options.commit().of(seed).name().toLowerCase(Locale.ROOT),
                                 options.protection() == Protection.Kind.NONE
                                         ? ""
-                                        : " WITH="
-                                                + options.protection()
-                                                        .name()
-                                                        .toLowerCase(Locale.ROOT),
+                                        : " WITH=" + options.protectionName(),
                                 fewestSteps(seed, options)));
         return kinds.isEmpty() ? 0 : 1;
     }

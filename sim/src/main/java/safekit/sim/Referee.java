@@ -5,26 +5,32 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import safekit.core.generation.SafetyRule;
 import safekit.core.mirror.Event;
 import safekit.core.mirror.MirrorState;
 import safekit.core.protection.ArbiterLock;
 import safekit.core.protection.Hold;
+import safekit.core.protection.LockAnswer;
 import safekit.core.protection.LockRequest;
 import safekit.core.protection.Protection;
 import safekit.sim.chance.Draw;
+import safekit.sim.network.BucketStore;
+import safekit.sim.options.SimulationOptions;
 
 /**
  * Simulates the third host and its links to the two nodes. It is each arbiter that they name, with
  * the product's lock, and the network of their {@link FenceDevices}.
  */
-final class Referee {
+final class Referee implements BucketStore.Site {
     private static final long MILLI = 1_000_000L;
 
     private final World world;
     private final Draw draw;
     private final List<SafetyRule> removed;
+    private final BucketStore bucket;
+    private final boolean isBucket;
 
     /** For each node, whether what it sends to this host is lost. */
     final boolean[] cutFrom = new boolean[2];
@@ -61,10 +67,12 @@ final class Referee {
         long testAt;
     }
 
-    Referee(World world, Draw draw, List<SafetyRule> removed) {
+    Referee(World world, Draw draw, SimulationOptions options) {
         this.world = world;
         this.draw = draw;
-        this.removed = removed;
+        removed = options.removed();
+        isBucket = options.bucket();
+        bucket = new BucketStore(world.agenda, this, draw, removed);
     }
 
     // ---- what the nodes ask
@@ -72,17 +80,55 @@ final class Referee {
     void tell(Host host, LockRequest request) {
         MirrorState state = host.state();
         String arbiter = state == null ? "" : state.settings().protection().arbiter();
-        travel(() -> cutFrom[host.index], requestDelay, () -> handle(arbiter, host, request));
+        if (!isBucket) {
+            request(host.index, () -> handle(arbiter, host, request));
+        } else if (state != null) {
+            bucket.tell(host.index, state, request);
+        }
     }
 
-    private void handle(String arbiter, Host host, LockRequest request) {
+    @Override
+    public void request(int from, Runnable handler) {
+        travel(() -> cutFrom[from], requestDelay, () -> receive(handler));
+    }
+
+    @Override
+    public void respond(int to, Runnable arrival) {
+        travel(() -> cutTo[to], answerDelay, arrival);
+    }
+
+    private void receive(Runnable handler) {
         if (!power) {
             return;
         }
         if (pausedUntil > world.agenda.now()) {
-            world.agenda.at(pausedUntil, () -> handle(arbiter, host, request));
-            return;
+            world.agenda.at(pausedUntil, () -> receive(handler));
+        } else {
+            handler.run();
         }
+    }
+
+    @Override
+    public @Nullable MirrorState state(int node) {
+        return world.hosts[node].state();
+    }
+
+    @Override
+    public void deliver(int node, LockAnswer answer) {
+        world.hosts[node].raise(now -> new Event.ArbiterAnswered(now, answer));
+    }
+
+    @Override
+    public void trace(Supplier<String> line) {
+        world.trace(line);
+    }
+
+    @Override
+    public boolean canWrite() {
+        return storage != Storage.FAILED;
+    }
+
+    private void handle(String arbiter, Host host, LockRequest request) {
         Stored stored = records.computeIfAbsent(arbiter, _ -> new Stored());
         ArbiterLock before =
                 stored.lock == null ? ArbiterLock.fresh(draw.any() | 1, removed) : stored.lock;
@@ -98,10 +144,7 @@ final class Referee {
             }
         }
         stored.lock = step.next();
-        travel(
-                () -> cutTo[host.index],
-                answerDelay,
-                () -> host.raise(now -> new Event.ArbiterAnswered(now, step.answer())));
+        respond(host.index, () -> deliver(host.index, step.answer()));
     }
 
     private static List<Hold> holds(ArbiterLock lock) {
@@ -127,7 +170,8 @@ final class Referee {
         return true;
     }
 
-    long diskTestNanos() {
+    @Override
+    public long diskTestNanos() {
         return world.timeoutNanos;
     }
 
@@ -136,7 +180,8 @@ final class Referee {
         return power && !cutFrom[host.index];
     }
 
-    boolean isLossy() {
+    @Override
+    public boolean isLossy() {
         return lossy;
     }
 
@@ -218,11 +263,13 @@ final class Referee {
     void wipe() {
         world.trace(() -> "ARBITER WIPED");
         records.clear();
+        bucket.deleteObjects();
     }
 
     /** {@code safekit arbiter add} deletes what this arbiter stores from an earlier use. */
     void forget(String arbiter) {
         records.remove(arbiter);
+        bucket.forget(arbiter);
     }
 
     void dropLateMessages() {

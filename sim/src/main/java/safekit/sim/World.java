@@ -129,7 +129,7 @@ final class World {
                     case ARBITER -> arbiter("node3");
                     case FENCING -> fencing(third.flip());
                 };
-        referee = new Referee(this, third, options.removed());
+        referee = new Referee(this, third, options);
         fenceDevices = new FenceDevices(this, third);
         for (int node = 0; node < 2; node++) {
             hosts[node] = new Host(this, node, settings(node, preferredNode, options), draw);

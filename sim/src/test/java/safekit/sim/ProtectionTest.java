@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,29 @@ class ProtectionTest {
                     .as("seed %d", seed)
                     .isEmpty();
         }
+    }
+
+    @Test
+    void random_faults_of_a_bucket_break_no_invariant() {
+        assertThat(violations(SimulationOptions.PRODUCT, SEEDS / 4)).isEmpty();
+    }
+
+    @Tag("slow")
+    @Test
+    void a_seed_fails_if_the_bucket_ignores_conditions() {
+        var unconditional =
+                SimulationOptions.without(false, List.of(SafetyRule.BUCKET_WRITE_IS_CONDITIONAL));
+        assertThat(
+                        violations(unconditional, 1_000)
+                                .filter(each -> each.startsWith("P1"))
+                                .findFirst())
+                .isPresent();
+    }
+
+    private static Stream<String> violations(SimulationOptions options, int seeds) {
+        return LongStream.rangeClosed(1, seeds)
+                .mapToObj(seed -> Simulation.run(seed, options.withBucket()).violation())
+                .filter(each -> !each.isEmpty());
     }
 
     @Test

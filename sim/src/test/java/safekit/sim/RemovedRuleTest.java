@@ -51,6 +51,7 @@ class RemovedRuleTest {
                 "CONSENT_IS_DURABLE",
                 "LOCK_IS_WRITTEN_IN_PLACE",
                 "ARBITER_TESTS_ITS_DISK",
+                "BUCKET_WRITE_IS_CONDITIONAL",
                 "SECONDARY_FENCES_LAST"
             })
     void is_found_within_5000_seeds(SafetyRule rule) {

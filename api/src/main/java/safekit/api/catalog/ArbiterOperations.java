@@ -21,16 +21,21 @@ public final class ArbiterOperations {
                     .asWord("NODE")
                     .required()
                     .suggesting(Suggestions.NODES)
-                    .described("a node of the cluster that does not run the module");
+                    .described(
+                            "a node of the cluster that does not run the module, or s3://BUCKET/PREFIX");
 
     public static final Operation<Done> ADD =
             SUBJECT.action("arbiter add", Role.ADMIN)
-                    .summary("let a third node protect a mirror from split brain")
+                    .summary("let a third node or a bucket protect a mirror from split brain")
                     .description(
-                            "It writes the arbiter into userconfig.xml, replacing any other, and applies that on both nodes without interrupting the application. All three nodes must be reachable.")
+                            "It writes the arbiter into userconfig.xml, replacing any other, and applies that on both nodes without interrupting the application. Both nodes and the arbiter must be reachable. For a bucket it reads AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or prompts for them.")
                     .with(NODE, MODULE)
+                    .with(BucketOptions.ALL)
                     .is(Trait.USES_ENVIRONMENT)
                     .example("safekit arbiter add node3 -m db", "make node3 the arbiter of db")
+                    .example(
+                            "safekit arbiter add s3://acme-ha/locks -m db --region eu-west-3",
+                            "use a bucket instead")
                     .add();
 
     public static final Operation<Done> REMOVE =
@@ -54,6 +59,13 @@ public final class ArbiterOperations {
             SUBJECT.action("arbiter protection", Role.ADMIN, ModuleProtection.class)
                     .summary("report the active and the edited protection of a module")
                     .with(MODULE)
+                    .is(Trait.PEER, Trait.UNAUDITED)
+                    .add();
+
+    public static final Operation<Done> READ_BUCKET =
+            SUBJECT.action("arbiter bucket", Role.ADMIN)
+                    .summary("succeed if this node can read the module's lock in a bucket")
+                    .with(NODE, MODULE)
                     .is(Trait.PEER, Trait.UNAUDITED)
                     .add();
 

@@ -22,6 +22,7 @@ public final class Catalog {
         add(MaintenanceOperations.SUBJECT);
         add(SwitchOperations.SUBJECT);
         add(DrillOperations.SUBJECT);
+        add(BackupOperations.SUBJECT);
         add(UpgradeOperations.SUBJECT);
         add(CleanupOperations.SUBJECT);
         add(InitOperations.SUBJECT);

@@ -48,7 +48,7 @@ public final class InitOperations {
                     .asOption("--arbiter", "node")
                     .suggesting(Suggestions.NODES)
                     .described(
-                            "a third node that protects the mirror from split brain; by default none");
+                            "a third node or s3://BUCKET/PREFIX, which protects the mirror from split brain; by default none");
     public static final Parameter<String> IP =
             Parameter.text("ip")
                     .asOption("--ip", "address")
@@ -141,6 +141,7 @@ public final class InitOperations {
                     .description(
                             "It asks for whatever is not given as an option and checks each answer on all nodes. It replaces no module, but a template may adjust the settings of its application. At the end it prints the commands that start the module.")
                     .with(ANSWERS)
+                    .with(BucketOptions.ALL)
                     .with(
                             YES,
                             Common.DRY_RUN,
@@ -171,6 +172,7 @@ public final class InitOperations {
                     .summary("check answers for init on all nodes, without changing anything")
                     .description("The exit code is 1 if an answer does not fit or is missing.")
                     .with(ANSWERS)
+                    .with(BucketOptions.ALL)
                     .is(Trait.THIS_NODE_ONLY)
                     .example(
                             "safekit init verify -m db --ip 10.1.0.126 --directory /data --services db",

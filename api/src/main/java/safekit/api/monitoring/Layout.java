@@ -49,7 +49,7 @@ public record Layout(
      * @param replication absent if the module replicates no directory
      * @param farmLans the lans on which the nodes of a farm watch each other
      * @param witness whether a split-brain checker is configured
-     * @param arbiter the node that is configured as arbiter, if any
+     * @param arbiter the node or bucket that is configured as arbiter, if any
      * @param fencing whether fencing is configured; absent from older versions
      */
     public record Module(
@@ -96,7 +96,7 @@ public record Layout(
                             : farm.lans().stream().map(each -> lanName(each, cluster)).toList(),
                     vip == null ? List.of() : vip.groups().stream().map(FarmGroup::of).toList(),
                     config.checkers().stream().anyMatch(Checker.Splitbrain.class::isInstance),
-                    arbiter == null ? null : arbiter.node(),
+                    arbiter == null ? null : arbiter.name(),
                     config.fencing() != null);
         }
     }

@@ -18,6 +18,7 @@ import safekit.bench.figures.Report;
 public final class Main {
     private static final List<Area> AREAS =
             List.of(
+                    new BucketArea(),
                     new ConsoleArea(),
                     new FailoverArea(),
                     new FarmArea(),

@@ -66,7 +66,7 @@ public final class SharedSettings {
             Arbiter arbiter = heart.arbiter();
             if (arbiter != null) {
                 String timeout = DurationUnit.MILLISECOND.format(arbiter.timeout());
-                settings.put(ARBITER, arbiter.node() + " with timeout " + timeout);
+                settings.put(ARBITER, arbiter.name() + " with timeout " + timeout);
             }
             if (heart.fencing() != null) {
                 settings.put(FENCING, fencing(heart.fencing()));

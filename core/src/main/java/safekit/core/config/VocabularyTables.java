@@ -32,8 +32,9 @@ final class VocabularyTables {
             safe/service/heart/heartbeat@timeout|time in ms|that of `<heart>`|yes|overrides `<heart>` for this network
             safe/service/heart/heartbeat/server|||yes|syntax before SafeKit 7.2: addresses instead of `name`. A file cannot mix the two forms
             safe/service/heart/heartbeat/server@addr|an IP address or a name|required|yes|address of a cluster node
-            safe/service/heart/arbiter|||yes|a third node that decides which node may continue alone, which prevents split brain. `safekit arbiter add` writes this element. It cannot be combined with `syncdelta`, or with a failover rule that sets `rfs.uptodate`
-            safe/service/heart/arbiter@node|text|required|yes|a node in cluster.xml that does not run the module, and has a lan in common with each node that does
+            safe/service/heart/arbiter|||yes|a third node or a bucket that decides which node may continue alone, which prevents split brain. `safekit arbiter add` writes this element. It cannot be combined with `syncdelta`, or with a failover rule that sets `rfs.uptodate`
+            safe/service/heart/arbiter@bucket|s3://BUCKET/PREFIX of at most 200 letters, digits, dots, dashes and underscores, with the bucket in lower case||yes|in place of `node`. `safekit arbiter add` stores its endpoint and credentials
+            safe/service/heart/arbiter@node|text|required|yes|a node in cluster.xml that does not run the module, and has a lan in common with each node that does. Omit it with `bucket`
             safe/service/heart/arbiter@timeout|time in ms|2000ms|yes|the primary asks the arbiter after this time without a heartbeat, and the secondary after twice this time. At least 500ms, and at most a third of the heartbeat timeout
             safe/service/heart/fencing|||yes|a node powers off the other one before it continues without it: see Fencing. Cannot be combined with an arbiter, with `syncdelta`, or with a failover rule that sets `rfs.uptodate`
             safe/service/heart/fencing@delay|time in s|15s|yes|how much longer than the primary the secondary waits before it fences. Must be longer than a power-off takes

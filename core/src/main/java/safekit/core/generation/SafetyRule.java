@@ -78,6 +78,8 @@ public enum SafetyRule {
     LOCK_IS_WRITTEN_IN_PLACE,
     /** The arbiter rewrites an unchanged record regularly, so that a failed disk is reported. */
     ARBITER_TESTS_ITS_DISK,
+    /** A bucket refuses a write unless the object is still the one that the writer has read. */
+    BUCKET_WRITE_IS_CONDITIONAL,
     /** The secondary fences only after the primary has had time to use its device. */
     SECONDARY_FENCES_LAST,
     /** A node that serves announces its addresses again when its peer may have had them. */

@@ -82,4 +82,18 @@ public final class TakeoverForecast {
                 };
         return expiry - s.running;
     }
+
+    /**
+     * Why this node may not keep its files frozen for a backup; empty if it may. A switchover waits
+     * for the spool, so it must abort the backup.
+     */
+    public static String backupObstacle(MirrorState s) {
+        if (s.phase != Phase.SECONDARY || !s.grant || s.ending != null) {
+            return "this node has left its role as secondary";
+        }
+        Beat peer = s.peer;
+        return peer != null && (peer.phase() == Phase.HANDING || peer.phase() == Phase.LEAVING)
+                ? "the primary is handing over its role"
+                : "";
+    }
 }

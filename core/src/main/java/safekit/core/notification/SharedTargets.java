@@ -7,8 +7,8 @@ import safekit.core.web.SharedState;
 import safekit.core.web.SharedState.Entry;
 
 /**
- * The notification settings among the shared entries. When nodes that were set up separately meet,
- * only one keeps its web accounts, but both keep their targets.
+ * The notification, bucket and backup settings among the shared entries. When nodes that were set
+ * up separately meet, only one keeps its web accounts, but both keep their targets.
  */
 public final class SharedTargets {
     private static final String PREFIX = "notification/";
@@ -16,13 +16,15 @@ public final class SharedTargets {
     public static final String ENABLED = PREFIX + "enabled";
     public static final String TARGET = PREFIX + "target/";
     public static final String PASSPHRASE = PREFIX + "passphrase/";
+    public static final String BUCKET = "bucket/";
+    public static final String BACKUP = "backup/";
 
     private SharedTargets() {}
 
     /**
-     * Like {@link SharedState#merge}, but the lineage that wins adopts the notification settings
-     * that it lacks, unless it has removed them later. If it has nothing but such settings, it also
-     * adopts the web accounts. The result does not depend on the order of the arguments.
+     * Like {@link SharedState#merge}, but the lineage that wins adopts the settings that it lacks,
+     * unless it has removed them later. If it has nothing but such settings, it also adopts the web
+     * accounts. The result does not depend on the order of the arguments.
      */
     public static SharedState merge(SharedState one, SharedState other) {
         SharedState winner = one.merge(other);
@@ -30,8 +32,7 @@ public final class SharedTargets {
             return winner;
         }
         SharedState loser = winner.lineage().equals(one.lineage()) ? other : one;
-        boolean hasAccounts =
-                winner.entries().keySet().stream().anyMatch(key -> !key.startsWith(PREFIX));
+        boolean hasAccounts = winner.entries().keySet().stream().anyMatch(key -> !isSetting(key));
         var entries = new TreeMap<>(winner.entries());
         boolean adoptsTarget = false;
         for (var each : loser.entries().entrySet()) {
@@ -40,9 +41,7 @@ public final class SharedTargets {
             boolean lacks =
                     own == null
                             || (own.value() == null && own.version() < each.getValue().version());
-            if (lacks
-                    && each.getValue().value() != null
-                    && (key.startsWith(PREFIX) || !hasAccounts)) {
+            if (lacks && each.getValue().value() != null && (isSetting(key) || !hasAccounts)) {
                 entries.put(key, each.getValue());
                 adoptsTarget |= key.startsWith(TARGET);
             }
@@ -58,6 +57,10 @@ public final class SharedTargets {
                 winner.founder(),
                 winner.startedMillis(),
                 entries);
+    }
+
+    private static boolean isSetting(String key) {
+        return key.startsWith(PREFIX) || key.startsWith(BUCKET) || key.startsWith(BACKUP);
     }
 
     /** The targets that a merge at this time has replaced, and that nobody has changed since. */

@@ -9,7 +9,7 @@ import safekit.core.status.ProtectionState.Kind;
 /**
  * The protection against split brain in a mirror's configuration.
  *
- * @param arbiter the arbiter's node; empty without one
+ * @param arbiter the arbiter's node or bucket; empty without one
  * @param witness the ident of the {@code <splitbrain>} checker; empty without one
  */
 public record ConfiguredProtection(Kind kind, String arbiter, String witness) {
@@ -23,7 +23,7 @@ public record ConfiguredProtection(Kind kind, String arbiter, String witness) {
         Heart heart = config.heart();
         Arbiter arbiter = heart == null ? null : heart.arbiter();
         if (arbiter != null) {
-            return new ConfiguredProtection(Kind.ARBITER, arbiter.node(), witness);
+            return new ConfiguredProtection(Kind.ARBITER, arbiter.name(), witness);
         }
         if (config.fencing() != null) {
             return new ConfiguredProtection(Kind.FENCING, "", witness);

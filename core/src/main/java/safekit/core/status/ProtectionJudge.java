@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import safekit.core.base.BucketUrl;
 import safekit.core.problem.Fix;
 import safekit.core.problem.Problem;
 import safekit.core.problem.ProblemCode;
@@ -104,13 +105,21 @@ public final class ProtectionJudge {
 
     private Problem arbiterDown(String node, Text affected) {
         String arbiter = state(node).arbiter();
-        var steps = new ArrayList<>(List.of(Fix.on(arbiter, "safekit status")));
+        boolean isBucket = BucketUrl.isMeant(arbiter);
+        var steps =
+                new ArrayList<>(
+                        List.of(isBucket ? fix(node, "log") : Fix.on(arbiter, "safekit status")));
         if (states.size() == 2) {
             steps.add(fix(node, "arbiter remove").when("when.arbiterLost", arbiter));
         }
         return problem(ProblemCode.ARBITER_UNREACHABLE)
                 .about(arbiter)
                 .with("nodes", affected)
+                .with(
+                        "advice",
+                        isBucket
+                                ? phrase("arbiter.checkBucket")
+                                : phrase("arbiter.checkNode", arbiter))
                 .fixedBy(steps);
     }
 

@@ -8,7 +8,7 @@ import safekit.core.failover.Resources;
 /**
  * What protects a running mirror against split brain, as one of its nodes reports it.
  *
- * @param arbiter the arbiter's node; empty without one
+ * @param arbiter the arbiter's node or bucket; empty without one
  * @param state whether the arbiter or the fence agent answers: {@code up} or {@code down}; anything
  *     else if that is not known yet
  * @param lock the value of the resource {@code arbiter.lock}

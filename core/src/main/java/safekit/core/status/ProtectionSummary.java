@@ -3,7 +3,7 @@ package safekit.core.status;
 /**
  * What protects a mirror against split brain, according to all its reachable nodes.
  *
- * @param arbiter the arbiter's node; empty without one
+ * @param arbiter the arbiter's node or bucket; empty without one
  * @param text the same for people, a sentence without a full stop
  */
 public record ProtectionSummary(

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import safekit.core.base.BucketUrl;
 import safekit.core.base.ModuleState;
 import safekit.core.problem.Fix;
 import safekit.core.problem.Problem;
@@ -105,7 +106,10 @@ final class ProtectionWait {
         if (protection.isDown()) {
             return forcible(
                     waits.with("reason", phrase("arbiter.down"))
-                            .fixedBy(Fix.on(protection.arbiter(), "safekit status")));
+                            .fixedBy(
+                                    BucketUrl.isMeant(protection.arbiter())
+                                            ? seen.fix(node, "log")
+                                            : Fix.on(protection.arbiter(), "safekit status")));
         }
         return waits.with("reason", phrase("arbiter.asked")).fixedBy(seen.fix(node, "why"));
     }

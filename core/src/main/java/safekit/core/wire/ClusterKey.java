@@ -5,6 +5,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.spec.AlgorithmParameterSpec;
+import java.util.HexFormat;
 import javax.crypto.KDF;
 import javax.crypto.Mac;
 import javax.crypto.spec.HKDFParameterSpec;
@@ -86,6 +87,17 @@ public final class ClusterKey {
     /** A number that tells publicly which key this is. */
     public int id() {
         return id;
+    }
+
+    /**
+     * The authentication code of an object in a bucket. The label separates it from derived keys.
+     */
+    public String signObject(String name, String text) {
+        return HexFormat.of()
+                .formatHex(
+                        mac(
+                                ("safekit bucket object\n" + name + "\n" + text)
+                                        .getBytes(StandardCharsets.UTF_8)));
     }
 
     byte[] mac(byte[] bytes) {

@@ -6,7 +6,6 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import safekit.lab.host.Await;
 import safekit.lab.host.Cut;
 import safekit.lab.host.Outcome;
 import safekit.lab.product.Node;
@@ -93,9 +92,9 @@ class ArbiterFaultsTest extends WithArbiter {
         restored.logged("prim refused: this node was restored <reason>").becomes("STOP NotReady");
 
         // Without the arbiter it cannot know. It stops as soon as the arbiter answers.
-        arbiter.host().pause();
+        arbiter().host().pause();
         restored.start().becomes("ALONE Ready").mark();
-        arbiter.host().resume();
+        arbiter().host().resume();
         restored.logged(RESTORED).becomes("WAIT NotReady");
         assertThat(other.state()).isEqualTo("ALONE Ready");
         assertThat(protectedPair()).isSameAs(other);
@@ -105,36 +104,29 @@ class ArbiterFaultsTest extends WithArbiter {
     @Test
     void an_arbiter_with_a_full_disk_grants_its_lock() {
         Node primary = protectedPair();
-        arbiter.host().fillDisk();
+        arbiter().host().fillDisk();
         try (var client = pair.client()) {
             client.awaitProgress(PROGRESS);
             pair.peer(primary).host().powerOff();
             primary.becomes("ALONE Ready").logged(GRANTED).neverLogged(REFUSED);
             client.awaitProgress(PROGRESS);
         } finally {
-            arbiter.host().freeDisk();
+            arbiter().host().freeDisk();
         }
     }
 
     @Test
     void an_arbiter_that_cannot_write_is_reported_while_the_pair_is_healthy() {
         Node primary = protectedPair();
-        arbiter.sh("chattr +i var/arbiter/*").orThrow();
+        arbiter().sh("chattr +i var/arbiter/*").orThrow();
         try {
             awaitStatus(primary, "the arbiter node3 cannot store the lock of notes");
             awaitStatus(primary, "protection by arbiter node3, not working");
         } finally {
-            arbiter.sh("chattr -i var/arbiter/*").orThrow();
+            arbiter().sh("chattr -i var/arbiter/*").orThrow();
         }
         awaitStatus(primary, "All is well.");
         primary.neverLogged("Local state <any>");
-    }
-
-    private static void awaitStatus(Node node, String text) {
-        Await.until(
-                "the status has: " + text,
-                PROGRESS,
-                () -> node.safekit("status").out().replaceAll("\\s+", " ").contains(text));
     }
 
     @Test
@@ -142,7 +134,7 @@ class ArbiterFaultsTest extends WithArbiter {
         Node primary = protectedPair();
         Node secondary = pair.peer(primary);
         write(primary, "before-the-wait");
-        arbiter.host().powerOff();
+        arbiter().host().powerOff();
         primary.host().powerOff();
         secondary.becomes("WAIT NotReady").logged(REFUSED);
 
@@ -150,7 +142,7 @@ class ArbiterFaultsTest extends WithArbiter {
         secondary.boot();
         secondary.mark().attempt("start");
         secondary.logged(WAITS + "arbiter");
-        arbiter.boot();
+        arbiter().boot();
         secondary.becomes("ALONE Ready").logged(GRANTED);
         assertWritten(secondary, "before-the-wait");
     }
@@ -160,9 +152,9 @@ class ArbiterFaultsTest extends WithArbiter {
         Node primary = protectedPair();
         Node secondary = pair.peer(primary);
         write(primary, "before-the-outage");
-        List.of(arbiter, secondary, primary).forEach(node -> node.host().powerOff());
+        List.of(arbiter(), secondary, primary).forEach(node -> node.host().powerOff());
 
-        arbiter.boot();
+        arbiter().boot();
         secondary.boot();
         secondary.mark().attempt("start");
         secondary.logged(WAITS + "rfs_notuptodate_server").neverLogged(GRANTED);

@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
 import safekit.lab.host.Cut;
+import safekit.lab.host.LabHost;
 import safekit.lab.product.Node;
+import safekit.lab.product.PostgresScripts;
 
 /**
  * PostgreSQL under pgbench on a mirror with an arbiter: whatever is lost, no acknowledged
@@ -35,11 +37,25 @@ class ArbiterPostgresTest extends WithArbiter {
 
     @BeforeAll
     void postgres_is_the_application() {
-        pair.nodes().forEach(Postgres::installOn);
-        pair.configure(MODULE);
+        pair.nodes().forEach(PostgresScripts::installOn);
+        pair.configure(module());
         pair.paired();
         postgres = new Postgres(pair);
         postgres.begin();
+    }
+
+    LabHost arbiterHost() {
+        return arbiter().host();
+    }
+
+    void bootArbiter() {
+        arbiter().boot();
+    }
+
+    void wipeArbiter() {
+        arbiter().killDaemon();
+        arbiter().sh("rm -r " + arbiter().safevar().resolve("arbiter")).orThrow();
+        arbiter().boot();
     }
 
     @AfterAll
@@ -65,7 +81,7 @@ class ArbiterPostgresTest extends WithArbiter {
         }
     }
 
-    private void serves() {
+    void serves() {
         postgres.awaitProgress(PROGRESS);
         postgres.nothingIsLost();
     }
@@ -76,7 +92,7 @@ class ArbiterPostgresTest extends WithArbiter {
     }
 
     private void loseArbiter(Node observer) {
-        arbiter.host().powerOff();
+        arbiterHost().powerOff();
         awaitResource(observer, "arbiter.state", "down");
     }
 
@@ -113,12 +129,31 @@ class ArbiterPostgresTest extends WithArbiter {
         goesOnAlone(primary);
         secondary.becomes("WAIT NotReady");
 
-        pair.lab().cut(Cut.between(primary.name(), arbiter.name()));
+        pair.lab().cut(Cut.between(primary.name(), arbiterHost().name()));
         loseArbiter(secondary);
-        arbiter.boot();
+        bootArbiter();
         awaitResource(secondary, "arbiter.lock", "remote");
         serves();
         secondary.neverLogged(GRANTED);
+    }
+
+    @Test
+    void the_secondary_goes_on_when_the_primary_loses_all_networks() {
+        Node primary = protectedPair();
+        pair.lab().cut(Cut.around(primary.name()));
+        goesOnAlone(pair.peer(primary));
+        primary.becomes("WAIT NotReady").neverLogged(GRANTED);
+    }
+
+    @Test
+    void the_old_primary_starts_alone_after_a_power_failure_of_all_hosts() {
+        Node primary = protectedPair();
+        List.of(arbiterHost(), primary.host(), pair.peer(primary).host())
+                .forEach(LabHost::powerOff);
+        bootArbiter();
+        primary.boot();
+        primary.start();
+        goesOnAlone(primary);
     }
 
     @Test
@@ -128,7 +163,7 @@ class ArbiterPostgresTest extends WithArbiter {
         loseArbiter(secondary);
         primary.host().powerOff();
         secondary.becomes("WAIT NotReady").logged(REFUSED);
-        arbiter.boot();
+        bootArbiter();
         goesOnAlone(secondary);
     }
 
@@ -140,9 +175,7 @@ class ArbiterPostgresTest extends WithArbiter {
         goesOnAlone(primary);
         secondary.becomes("WAIT NotReady");
 
-        arbiter.killDaemon();
-        arbiter.sh("rm -r " + arbiter.safevar().resolve("arbiter")).orThrow();
-        arbiter.boot();
+        wipeArbiter();
         awaitResource(secondary, "arbiter.lock", "unconfirmed");
         serves();
         secondary.neverLogged(GRANTED);
@@ -169,8 +202,8 @@ class ArbiterPostgresTest extends WithArbiter {
         }
     }
 
-    private String fault(Random random) {
-        var hosts = new ArrayList<>(List.of(node1, node2, arbiter));
+    String fault(Random random) {
+        var hosts = new ArrayList<>(List.of(node1.host(), node2.host(), arbiterHost()));
         Collections.shuffle(hosts, random);
         String one = hosts.get(0).name();
         String other = hosts.get(1).name();
@@ -188,13 +221,13 @@ class ArbiterPostgresTest extends WithArbiter {
                 yield one + " isolated";
             }
             default -> {
-                hosts.get(0).host().pause();
+                hosts.get(0).pause();
                 yield one + " paused";
             }
         };
     }
 
-    private static void lasts(Duration fault) {
+    static void lasts(Duration fault) {
         long end = System.nanoTime() + fault.toNanos();
         while (System.nanoTime() - end < 0) {
             LockSupport.parkNanos(end - System.nanoTime());

@@ -24,7 +24,7 @@ class ArbiterTest extends WithArbiter {
             client.awaitProgress(PROGRESS);
             pair.lab().cut(Cut.between(primary.name(), secondary.name()));
             // The arbiter's answer must come over the second lan.
-            pair.lab().cut(Cut.oneWay(primary.name(), arbiter.name()).on("default"));
+            pair.lab().cut(Cut.oneWay(primary.name(), arbiter().name()).on("default"));
             primary.becomes("ALONE Ready").logged(GRANTED).neverLogged(REFUSED);
             secondary.becomes("WAIT NotReady").logged(REFUSED).neverLogged(GRANTED);
             client.awaitProgress(PROGRESS);
@@ -54,7 +54,7 @@ class ArbiterTest extends WithArbiter {
         Node secondary = pair.peer(primary);
         try (var client = pair.client()) {
             client.awaitProgress(PROGRESS);
-            arbiter.host().pause();
+            arbiter().host().pause();
             pair.lab().cut(Cut.around(secondary.name()));
             primary.becomes("WAIT NotReady")
                     .logged(REFUSED)
@@ -64,7 +64,7 @@ class ArbiterTest extends WithArbiter {
             assertThat(removal.succeeded()).as(removal.toString()).isFalse();
             assertThat(removal.toString()).contains("only while both of its nodes are reachable");
 
-            arbiter.host().resume();
+            arbiter().host().resume();
             primary.becomes("ALONE Ready");
             client.awaitProgress(PROGRESS);
             assertThat(pair.verify(client).lost()).isEmpty();

@@ -53,38 +53,6 @@ final class Postgres implements Database, AutoCloseable {
               (select sum(bbalance) branches from pgbench_branches) b,
               (select coalesce(sum(delta), 0) history from pgbench_history) h""";
 
-    private static final String START =
-            """
-            #!/bin/sh
-            PATH=$PATH:$(ls -d /usr/lib/postgresql/*/bin | tail -1)
-            data=$NOTES_DIRECTORY/pg
-            if [ ! -e $data ]; then
-              # Under its name when it is whole and on the disk: the first start may be cut off.
-              rm -rf $data.new
-              install -d -o postgres -m 700 $data.new
-              su postgres -c "$(which initdb) -D $data.new -k -A trust" || exit 1
-              echo 'host all all 0.0.0.0/0 trust' >>$data.new/pg_hba.conf
-              sync $data.new/pg_hba.conf && mv $data.new $data || exit 1
-            fi
-            rm -f $data/postmaster.pid
-            settings="-c listen_addresses=* -c unix_socket_directories=/tmp -c autovacuum=off"
-            settings="$settings -c checkpoint_timeout=30s -c max_wal_size=128MB"
-            # A recovery syncs each of a thousand files. On a slow disk that takes longer than the
-            # minute after which pg_ctl gives up; the test has a deadline of its own.
-            export PGCTLTIMEOUT=86400
-            su postgres -c "$(which pg_ctl) -D $data -l /tmp/postgres.log -o '$settings' -w start" \\
-              || "$SAFE/safekit" stop -i start_prim
-            """;
-
-    private static final String STOP =
-            """
-            #!/bin/sh
-            PATH=$PATH:$(ls -d /usr/lib/postgresql/*/bin | tail -1)
-            mode=fast
-            [ "$1" = force ] && mode=immediate
-            su postgres -c "$(which pg_ctl) -D $NOTES_DIRECTORY/pg -m $mode -w stop" || true
-            """;
-
     private final Pair pair;
     private final Promises promises =
             new Promises(
@@ -100,15 +68,26 @@ final class Postgres implements Database, AutoCloseable {
         this.pair = pair;
     }
 
-    /** Replaces the scripts of the module, which must be stopped and configured afterwards. */
-    static void installOn(Node node) {
-        node.script("start_prim", START);
-        node.script("stop_prim", STOP);
-    }
-
     /** The last steps that PostgreSQL has logged on this node, without the refused clients. */
     static String lastStepsOn(Node node) {
         return node.name() + ":\n" + node.sh("grep -a LOG: /tmp/postgres.log | tail -n 4").out();
+    }
+
+    /**
+     * A shell script that starts the database in a copy of the replicated directory, and fails
+     * unless its balances add up.
+     */
+    static String checkOfCopy(String directory) {
+        return """
+        bin=$(ls -d /usr/lib/postgresql/*/bin | tail -1)
+        cd %s/pg && rm postmaster.pid || exit
+        export PGCTLTIMEOUT=600 PGHOST=/tmp PGPORT=5499 PGUSER=postgres
+        runuser -u postgres -- $bin/pg_ctl -D . -l copy.log -o '-k /tmp -F' start || exit
+        balanced=$(psql -qAtc '%s')
+        runuser -u postgres -- $bin/pg_ctl -D . -m immediate stop
+        test "$balanced" = t
+        """
+                .formatted(directory, BALANCES);
     }
 
     /** Makes the tables and starts both loads. */
@@ -214,7 +193,7 @@ final class Postgres implements Database, AutoCloseable {
         }
     }
 
-    private String ask(String text) {
+    String ask(String text) {
         return query(QUERY, text).orThrow().out().strip();
     }
 

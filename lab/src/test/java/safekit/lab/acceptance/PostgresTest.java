@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
 import safekit.lab.acceptance.PowerOffs.Victims;
 import safekit.lab.product.NotesModule;
+import safekit.lab.product.PostgresScripts;
 
 /**
  * A real database loses no committed transaction by power-offs: one round, or as many as the
@@ -35,7 +36,7 @@ class PostgresTest extends OnTwoNodes {
     @BeforeAll
     void postgres_is_the_application() {
         pair.bothStopped();
-        pair.nodes().forEach(Postgres::installOn);
+        pair.nodes().forEach(PostgresScripts::installOn);
     }
 
     @Test

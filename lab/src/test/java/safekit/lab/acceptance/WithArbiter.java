@@ -30,16 +30,22 @@ abstract class WithArbiter {
     Pair pair;
     Node node1;
     Node node2;
-    Node arbiter;
 
     @RegisterExtension final FailureReport report = new FailureReport(() -> pair.nodes());
 
+    NotesModule module() {
+        return MODULE;
+    }
+
+    Node arbiter() {
+        return pair.arbiter();
+    }
+
     @BeforeAll
     void open() {
-        pair = Pair.open(MODULE);
+        pair = Pair.open(module());
         node1 = pair.node1();
         node2 = pair.node2();
-        arbiter = pair.arbiter();
     }
 
     @AfterAll
@@ -57,6 +63,22 @@ abstract class WithArbiter {
         }
         pair.mark();
         return pair.primary();
+    }
+
+    /** Replaces the default that {@code arbiter add} has written. */
+    void setArbiterTimeout() {
+        node1.sh(
+                        "sed -i '/<arbiter/s/timeout=\"[^\"]*\"/timeout=\"%dms\"/' safekit/modules/notes/conf/userconfig.xml"
+                                .formatted(TIMEOUT.toMillis()))
+                .orThrow();
+        node1.safekit("-H", "*", "-E", "notes").orThrow();
+    }
+
+    static void awaitStatus(Node node, String text) {
+        Await.until(
+                "the status has '" + text + "'",
+                PROGRESS,
+                () -> node.safekit("status").out().replaceAll("\\s+", " ").contains(text));
     }
 
     static void awaitResource(Node node, String name, String value) {

@@ -101,7 +101,7 @@ public final class HttpCaller implements AutoCloseable {
         }
     }
 
-    private static HttpRequest to(InetAddress address, HttpRequest request) {
+    static HttpRequest to(InetAddress address, HttpRequest request) {
         URI url = request.uri();
         String literal = address.getHostAddress();
         String port = url.getPort() < 0 ? "" : ":" + url.getPort();

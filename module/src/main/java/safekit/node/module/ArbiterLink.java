@@ -2,21 +2,37 @@ package safekit.node.module;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import safekit.core.base.BucketUrl;
 import safekit.core.message.Message;
 import safekit.core.mirror.Event;
+import safekit.core.problem.Fix;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.core.protection.Hold;
 import safekit.core.protection.LockAnswer;
 import safekit.core.protection.LockRequest;
 import safekit.core.protection.Protection;
 import safekit.node.module.arbiter.ArbiterClient;
 import safekit.node.module.arbiter.ArbiterRoute;
+import safekit.node.module.arbiter.BucketTransport;
+import safekit.node.module.arbiter.NodeTransport;
+import safekit.node.module.arbiter.Transport;
 import safekit.node.setup.ModuleSetup;
 
 /** Connects the state machine of a mirror with the arbiter that is configured now, if any. */
 final class ArbiterLink {
+    private static final String BUCKET_FAILS = "bucket";
+    private static final String LOCK_REPLACED = "bucket lock";
+
+    /** The nodes repair the lock within seconds, which would be too short for anybody to notice. */
+    private static final long REPLACEMENT_SHOWN_NANOS = TimeUnit.MINUTES.toNanos(10);
+
     private final ModuleParts parts;
     private final ModuleLoop<Event> loop;
     private volatile @Nullable ArbiterClient client;
+    private volatile long replacedAt;
 
     ArbiterLink(ModuleParts parts, ModuleLoop<Event> loop) {
         this.parts = parts;
@@ -27,6 +43,8 @@ final class ArbiterLink {
     void use(ModuleSetup setup) {
         boolean hadArbiter = client != null;
         close();
+        parts.problems().clear(BUCKET_FAILS);
+        parts.problems().clear(LOCK_REPLACED);
         Protection protection = setup.settings().protection();
         if (protection.isArbiter()) {
             client = open(setup, protection.arbiter());
@@ -39,22 +57,63 @@ final class ArbiterLink {
         }
     }
 
-    private ArbiterClient open(ModuleSetup setup, String node) {
-        List<String> pair = List.of(setup.nodeName(), setup.peerName());
-        var target =
-                new ArbiterClient.Target(
-                        setup.home().name(),
-                        setup.settings().node() == 0 ? pair : pair.reversed(),
-                        Duration.ofNanos(setup.settings().protection().timeoutNanos()),
-                        ArbiterRoute.all(
-                                setup.home().home(), setup.cluster(), setup.nodeName(), node));
+    private ArbiterClient open(ModuleSetup setup, String name) {
+        List<String> nodes = List.of(setup.nodeName(), setup.peerName());
+        String pair = String.join(" ", setup.settings().node() == 0 ? nodes : nodes.reversed());
+        Duration timeout = Duration.ofNanos(setup.settings().protection().timeoutNanos());
+        List<? extends Transport> transports =
+                BucketUrl.isMeant(name)
+                        ? List.of(
+                                new BucketTransport(
+                                        setup.home(), name, pair, timeout, this::replaced))
+                        : ArbiterRoute.all(
+                                        setup.home().home(),
+                                        setup.cluster(),
+                                        setup.nodeName(),
+                                        name)
+                                .stream()
+                                .map(
+                                        route ->
+                                                new NodeTransport(
+                                                        route, setup.home().name(), pair, timeout))
+                                .toList();
         return new ArbiterClient(
-                target,
-                this::answered,
-                why -> parts.journal().write(Message.ARBITER_UNREACHABLE.line(node, why), 0));
+                transports, timeout, this::answered, why -> unreachable(name, why));
+    }
+
+    private void unreachable(String name, String why) {
+        parts.journal().write(Message.ARBITER_UNREACHABLE.line(name, why), 0);
+        if (BucketUrl.isMeant(name)) {
+            String module = parts.home().name();
+            parts.problems()
+                    .raise(
+                            BUCKET_FAILS,
+                            ProblemCode.BUCKET_FAILS
+                                    .here()
+                                    .in(module)
+                                    .about(name)
+                                    .with("error", why)
+                                    .fixedBy(
+                                            Fix.run(
+                                                            "safekit arbiter add %s -m %s"
+                                                                    .formatted(name, module))
+                                                    .when("when.bucketKey")));
+        }
+    }
+
+    private void replaced(Problem problem) {
+        replacedAt = System.nanoTime();
+        parts.problems().raise(LOCK_REPLACED, problem);
+        parts.journal().write(Message.PRINT_EVENT.line(problem.what()).from("heart"), 0);
     }
 
     private void answered(LockAnswer answer) {
+        parts.problems().clear(BUCKET_FAILS);
+        if (answer.own() != Hold.UNKNOWN
+                && answer.peer() != Hold.UNKNOWN
+                && System.nanoTime() - replacedAt > REPLACEMENT_SHOWN_NANOS) {
+            parts.problems().clear(LOCK_REPLACED);
+        }
         loop.raiseIfRoom(now -> new Event.ArbiterAnswered(now, answer));
     }
 

@@ -2,14 +2,20 @@ package safekit.node.module;
 
 import static safekit.node.module.Requests.word;
 
+import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import safekit.core.generation.SyncPolicy;
 import safekit.core.mirror.Event;
+import safekit.core.mirror.TakeoverForecast;
 import safekit.node.module.Requests.Answer;
+import safekit.node.module.replication.BackupCommand;
 import safekit.node.module.replication.DataAnswer;
 import safekit.node.module.replication.DataQuestion;
 import safekit.node.module.replication.Replication;
+import safekit.node.order.BackupWords;
 
 /**
  * Answers the requests of safeadmin that only a mirror understands: about its data, its secondary,
@@ -20,6 +26,7 @@ final class MirrorRequests {
     private final Replication replication;
     private final ModuleParts parts;
     private final ModuleLoop<Event> loop;
+    private volatile @Nullable BackupCommand backup;
 
     MirrorRequests(
             MirrorEdge edge, Replication replication, ModuleParts parts, ModuleLoop<Event> loop) {
@@ -35,8 +42,48 @@ final class MirrorRequests {
             case "data" -> answer.accept(data(words));
             case "data-page" -> answer.accept(page(words));
             case "failover" -> answer.accept(failover(word(words, 1)));
+            case BackupWords.BEGIN -> answer.accept(beginBackup(BackupWords.Begin.parse(words)));
+            case BackupWords.STATE -> answer.accept(backupState(Integer.parseInt(word(words, 1))));
             default -> answer.accept(Requests.unknown(words));
         }
+    }
+
+    private Answer beginBackup(BackupWords.Begin request) {
+        String obstacle = TakeoverForecast.backupObstacle(edge.state());
+        if (!obstacle.isEmpty()) {
+            return Answer.error(obstacle);
+        }
+        try {
+            var command = new BackupCommand(request, replication, parts.home().userVar());
+            boolean isFirst = backup == null;
+            backup = command;
+            if (isFirst) {
+                parts.problems()
+                        .addSource(
+                                "the backup",
+                                () -> Objects.requireNonNull(backup).problems(parts.home().name()));
+            }
+            Thread.ofPlatform().daemon().name("backup").start(() -> command.watch(edge::state));
+            parts.problems().refreshSoon();
+            return Answer.ok("");
+        } catch (IOException refused) {
+            return Answer.error(String.valueOf(refused.getMessage()));
+        }
+    }
+
+    private Answer backupState(int id) {
+        BackupCommand command = backup;
+        if (command == null || command.id() != id) {
+            return Answer.error("the module was restarted, or the command was interrupted");
+        }
+        BackupWords.State state = command.state();
+        if (state == BackupWords.State.ENDED) {
+            parts.problems().refreshSoon();
+            if (!command.failure().isEmpty()) {
+                return Answer.error(command.failure());
+            }
+        }
+        return Answer.ok(state.name());
     }
 
     /** Begins to find the answer to a {@link DataQuestion}. {@link #page} returns it. */

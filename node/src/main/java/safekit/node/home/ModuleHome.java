@@ -65,6 +65,14 @@ public record ModuleHome(Home home, String name) {
         return userVar().resolve("rfs.open");
     }
 
+    /**
+     * This file exists while a restore replaces the replicated data, and has the backup's id and,
+     * once they are safe, the place of the previous files.
+     */
+    public Path restoring() {
+        return userVar().resolve("restore.incomplete");
+    }
+
     /** The directory of the extent logs and the fine map. */
     public Path extentLogs() {
         return userVar().resolve("extents");

@@ -58,7 +58,7 @@ final class MirrorSettings {
         Arbiter arbiter = heart.arbiter();
         return arbiter == null
                 ? Protection.NONE
-                : Protection.arbiter(arbiter.node(), arbiter.timeout().toNanos());
+                : Protection.arbiter(arbiter.name(), arbiter.timeout().toNanos());
     }
 
     /** Several heartbeats must fit into the short timeout of an arbiter or of fencing. */

@@ -2,6 +2,7 @@ package safekit.node.admin;
 
 import java.io.IOException;
 import safekit.api.catalog.ArbiterOperations;
+import safekit.node.admin.arbiter.Buckets;
 import safekit.node.admin.configure.Configurator;
 import safekit.node.admin.configure.InstallLock;
 import safekit.node.admin.configure.Installer;
@@ -27,13 +28,19 @@ final class ConfigParts {
     private final DeliveryReceiver receiver;
     private final ModuleDelivery delivery;
     private final MissedConfigurations missed;
+    private final ArbiterChange arbiter;
 
     /**
      * Registers the handlers.
      *
      * @param here runs a request on this node
      */
-    ConfigParts(Services services, ClusterMembers members, Handlers handlers, Answer.Handler here) {
+    ConfigParts(
+            Services services,
+            ClusterMembers members,
+            Handlers handlers,
+            Answer.Handler here,
+            Buckets buckets) {
         Home home = services.home();
         ClusterCommands cluster = services.cluster();
         var lock = new InstallLock();
@@ -46,7 +53,8 @@ final class ConfigParts {
         new ConfigHandlers(home, configurator, installer, receiver).register(handlers);
         new FileHandlers(home, installer, receiver).register(handlers);
         new DeliveryHandlers(cluster, delivery, receiver).register(handlers);
-        var arbiter = new ArbiterChange(services, delivery, here);
+        buckets.register(handlers);
+        arbiter = new ArbiterChange(services, delivery, here, buckets);
         handlers.addAction(
                 ArbiterOperations.ADD, call -> arbiter.add(call.get(ArbiterOperations.NODE), call));
         handlers.addAction(ArbiterOperations.REMOVE, arbiter::remove);
@@ -62,6 +70,10 @@ final class ConfigParts {
 
     ModuleDelivery delivery() {
         return delivery;
+    }
+
+    ArbiterChange arbiter() {
+        return arbiter;
     }
 
     MissedConfigurations missed() {

@@ -25,7 +25,9 @@ import safekit.core.local.LocalMessage.Request;
 import safekit.core.message.CommandLogLine;
 import safekit.core.mirror.Command;
 import safekit.core.mirror.Order;
+import safekit.node.admin.arbiter.Buckets;
 import safekit.node.admin.arbiter.LockStore;
+import safekit.node.admin.backup.BackupHandlers;
 import safekit.node.admin.configure.Services;
 import safekit.node.admin.drill.DrillHandlers;
 import safekit.node.admin.handler.JobHandlers;
@@ -119,6 +121,8 @@ final class Daemon implements AutoCloseable {
     private final VolumeWatch volumes;
     private final Watchdogs watchdogs;
     private final DrillHandlers drills;
+    private final Buckets buckets;
+    private final BackupHandlers backups;
     private final ScheduledExecutorService later =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("boot").daemon().factory());
@@ -214,14 +218,17 @@ final class Daemon implements AutoCloseable {
                         nodes,
                         this::idsElsewhere,
                         this::publish);
-        this.configParts = new ConfigParts(services, members, handlers, here);
+        this.web = new WebParts(services, members, handlers, dispatcher, events.bus());
+        this.buckets = new Buckets(home, web.entries());
+        this.configParts = new ConfigParts(services, members, handlers, here, buckets);
+        this.backups = new BackupHandlers(services, web.entries(), handlers, here);
         this.bootStarts = new BootStarts(modules, supervisor, later, this::beforeStart);
         this.listener = new LinkListener(here);
         this.topology = new Topology(home, cluster, members, here);
         this.volumes = new VolumeWatch(home, modules, supervisor, bootStarts, parts.standIn());
         var probe = new ModuleProbe(supervisor.questions(), conditions, supervisor.settings());
         this.health = new HealthParts(home, cluster, members, probe, handlers, here);
-        this.web = new WebParts(services, members, handlers, dispatcher, events.bus());
+
         this.snmp = new SnmpExport(home, events.bus(), supervisor.settings().sight(), dispatcher);
         this.notifications = new Notifications(home, cluster, web.entries());
         this.watchdogs = new Watchdogs(home, modules, supervisor::wanted, problems);
@@ -265,7 +272,13 @@ final class Daemon implements AutoCloseable {
                 handlers,
                 topology,
                 listener,
-                new FirstModule(home, cluster, topology, here, configParts.delivery()));
+                new FirstModule(
+                        home,
+                        cluster,
+                        topology,
+                        here,
+                        configParts.delivery(),
+                        configParts.arbiter()));
         events.register(handlers, modules, cluster, services.nodes(), query);
         notifications.register(handlers, query, shared.statusSource(web));
         new LockStore(home.arbiter()).register(handlers, problems);
@@ -304,6 +317,8 @@ final class Daemon implements AutoCloseable {
         snmp.start(shared::lastKnownStatus);
         web.start(problems);
         notifications.start(problems);
+        buckets.start(problems);
+        backups.start(problems);
         return LocalServer.open(home.controlSocket(), dispatcher.entry(Caller.Origin.LOCAL));
     }
 

@@ -67,6 +67,9 @@ public final class Routes {
             DELETE /modules/{module}/key                  | module delkey
             PUT    /modules/{module}/arbiter              | arbiter add
             DELETE /modules/{module}/arbiter              | arbiter remove
+            GET    /modules/{module}/backup               | backup list
+            PUT    /modules/{module}/backup               | backup set
+            DELETE /modules/{module}/backup               | backup off
             PUT    /fencing/secrets/{name}                | fencing secret
             POST   /modules/{module}/actions/start-all    | module start
             POST   /modules/{module}/actions/stop-all     | module stop

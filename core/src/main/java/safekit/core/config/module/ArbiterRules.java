@@ -81,14 +81,14 @@ public final class ArbiterRules {
     static void check(ModuleConfig config, ModuleContext context, Findings findings) {
         Heart heart = config.heart();
         Arbiter arbiter = heart == null ? null : heart.arbiter();
-        if (heart == null || arbiter == null || arbiter.node().isEmpty()) {
+        if (heart == null || arbiter == null || arbiter.name().isEmpty() || arbiter.isBucket()) {
             return;
         }
         ClusterConfig cluster = context.cluster();
         List<String> reached = MirrorPair.reached(heart, cluster);
         String own = context.ownNode();
         List<String> pair = reached.size() == 2 && reached.contains(own) ? reached : List.of(own);
-        Unsuitable found = unsuitable(arbiter.node(), pair, cluster);
+        Unsuitable found = unsuitable(arbiter.name(), pair, cluster);
         if (found != null) {
             findings.error(
                     arbiter.source().of("node"), found.what(), found.why(), found.correction());

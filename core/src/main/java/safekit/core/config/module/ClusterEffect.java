@@ -74,7 +74,9 @@ public record ClusterEffect(Kind kind, String why) {
     private static String arbiterAdvice(ModuleConfig config, ModuleContext after) {
         Heart heart = config.heart();
         Arbiter arbiter = heart == null ? null : heart.arbiter();
-        return arbiter == null || after.cluster().nodes().contains(arbiter.node())
+        return arbiter == null
+                        || arbiter.isBucket()
+                        || after.cluster().nodes().contains(arbiter.name())
                 ? ""
                 : "; remove it with safekit arbiter remove -m " + after.moduleName();
     }

@@ -69,6 +69,16 @@ class ArbiterConfigTest {
     }
 
     @Test
+    void a_bucket_replaces_the_node_and_has_one_spelling() {
+        String typed = "<arbiter bucket=\"S3://acme/locks/\"/>";
+        assertThat(errors(typed, "")).isEmpty();
+        assertThat(ModuleXml.print(config(typed))).contains("bucket=\"s3://acme/locks\"");
+        assertThat(errors("<arbiter bucket=\"acme\"/>", "")).contains("bucket");
+        assertThat(errors("<arbiter node=\"s3://acme\"/>", "")).contains("node");
+        assertThat(errors("<arbiter node=\"node3\" bucket=\"s3://acme\"/>", "")).contains("node");
+    }
+
+    @Test
     void the_timeout_is_between_500ms_and_a_third_of_the_heartbeat_timeout() {
         String arbiter = "<arbiter node=\"node3\" timeout=\"%dms\"/>";
         assertThat(errors(arbiter.formatted(499), "")).contains("too short");

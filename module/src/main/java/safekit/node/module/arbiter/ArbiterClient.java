@@ -8,9 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import safekit.api.Common;
-import safekit.api.catalog.LockOperations;
-import safekit.core.local.LocalMessage.Request;
 import safekit.core.protection.LockAnswer;
 import safekit.core.protection.LockRequest;
 
@@ -21,7 +18,7 @@ import safekit.core.protection.LockRequest;
 public final class ArbiterClient implements AutoCloseable {
     private static final Duration SHORTEST_ATTEMPT = Duration.ofMillis(250);
 
-    private final Target target;
+    private final Duration timeout;
     private final Consumer<LockAnswer> answers;
     private final Consumer<String> unreachable;
     private final List<ArbiterPath> paths = new ArrayList<>();
@@ -36,51 +33,34 @@ public final class ArbiterClient implements AutoCloseable {
     private boolean closed;
 
     /**
-     * Where the requests go.
-     *
-     * @param pair the module's nodes, in the order of the cluster
-     * @param timeout the arbiter timeout
-     * @param routes one for each lan; there is at least one
-     */
-    public record Target(
-            String module, List<String> pair, Duration timeout, List<ArbiterRoute> routes) {}
-
-    /**
      * Neither callback may block, and neither is called after {@link #close}.
      *
      * @param unreachable receives the reason when all lans have failed for the arbiter timeout,
      *     each reason once for an outage
      */
     public ArbiterClient(
-            Target target, Consumer<LockAnswer> answers, Consumer<String> unreachable) {
-        this.target = target;
+            List<? extends Transport> transports,
+            Duration timeout,
+            Consumer<LockAnswer> answers,
+            Consumer<String> unreachable) {
+        this.timeout = timeout;
         this.answers = answers;
         this.unreachable = unreachable;
-        Duration quarter = target.timeout().dividedBy(4);
-        Duration attempt = quarter.compareTo(SHORTEST_ATTEMPT) < 0 ? SHORTEST_ATTEMPT : quarter;
-        for (ArbiterRoute route : target.routes()) {
-            paths.add(new ArbiterPath(route, attempt, this::answered, this::failed));
+        for (Transport transport : transports) {
+            paths.add(new ArbiterPath(transport, attempt(timeout), this::answered, this::failed));
         }
         paths.forEach(ArbiterPath::start);
     }
 
+    /** The timeout for connecting to a node, for the handshake, and for each answer. */
+    static Duration attempt(Duration timeout) {
+        Duration quarter = timeout.dividedBy(4);
+        return quarter.compareTo(SHORTEST_ATTEMPT) < 0 ? SHORTEST_ATTEMPT : quarter;
+    }
+
     /** Sends the request. It replaces an earlier one that has not been sent yet. */
     public void tell(LockRequest request) {
-        List<String> words =
-                LockOperations.LOCK
-                        .arguments()
-                        .with(Common.MODULE, target.module())
-                        .with(LockOperations.PAIR, String.join(" ", target.pair()))
-                        .with(LockOperations.POSITION, Integer.toString(request.node()))
-                        .with(LockOperations.TYPE, request.type().name())
-                        .with(LockOperations.NUMBER, request.number())
-                        .with(LockOperations.EPOCH, request.epoch())
-                        .with(LockOperations.STEPS, request.steps().own())
-                        .with(LockOperations.PEER_STEPS, request.steps().peer())
-                        .with(LockOperations.VERIFIED, request.steps().verified())
-                        .words();
-        Request message = Request.of("root", words.toArray(String[]::new));
-        paths.forEach(path -> path.send(message));
+        paths.forEach(path -> path.send(request));
     }
 
     private synchronized void answered(LockAnswer answer) {
@@ -97,7 +77,7 @@ public final class ArbiterClient implements AutoCloseable {
             failingSince = now;
         }
         failures.put(path, why);
-        boolean lasts = now - failingSince >= target.timeout().toNanos();
+        boolean lasts = now - failingSince >= timeout.toNanos();
         if (!closed
                 && lasts
                 && failures.size() == paths.size()

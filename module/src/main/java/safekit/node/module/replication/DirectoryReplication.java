@@ -3,6 +3,7 @@ package safekit.node.module.replication;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -35,6 +36,7 @@ import safekit.replication.ReplicationEngine;
 import safekit.replication.quarantine.Quarantines;
 import safekit.replication.settings.CopyProgress;
 import safekit.replication.settings.Figures;
+import safekit.replication.settings.FrozenFiles;
 import safekit.replication.settings.ReplicationSettings;
 import safekit.replication.settings.Report;
 
@@ -83,9 +85,7 @@ public final class DirectoryReplication implements Replication {
                         note -> journal.trace("not replicated: " + note, 0));
         quarantines =
                 new QuarantineOrders(
-                        new Quarantines(setup.home().quarantine()),
-                        IntStream.range(0, directories).mapToObj(served::path).toList(),
-                        journal);
+                        new Quarantines(setup.home().quarantine()), directories(), journal);
         images = new Images(setup.home(), rfs, served, journal);
         Files.deleteIfExists(setup.home().opened());
         if (tuple.get().guarded()) {
@@ -296,6 +296,16 @@ public final class DirectoryReplication implements Replication {
     @Override
     public Optional<DiskProbe> probe() {
         return Optional.of(probe);
+    }
+
+    @Override
+    public FrozenFiles freeze(Path spoolDirectory, long spoolBytes) throws IOException {
+        return engine().freeze(spoolDirectory, spoolBytes);
+    }
+
+    @Override
+    public List<Path> directories() {
+        return IntStream.range(0, directories).mapToObj(served::path).toList();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package safekit.node.module.replication;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -14,6 +15,7 @@ import safekit.node.setup.ModuleSetup;
 import safekit.replication.DiskProbe;
 import safekit.replication.settings.CopyProgress;
 import safekit.replication.settings.Figures;
+import safekit.replication.settings.FrozenFiles;
 
 /**
  * The replication of a module: the stream to the peer, the mounted directories and their logs.
@@ -97,6 +99,15 @@ public interface Replication extends AutoCloseable {
 
     /** How far the reintegration is that this primary serves. Any thread may call it. */
     CopyProgress progress();
+
+    /** Keeps the files of this secondary unchanged for a backup, or fails with the reason. */
+    default FrozenFiles freeze(Path spoolDirectory, long spoolBytes) throws IOException {
+        throw new IOException("the module replicates no directory");
+    }
+
+    default List<Path> directories() {
+        return List.of();
+    }
 
     /** Unmounts only the images; {@link #mount} mounts them again. */
     default void unmountImages() throws IOException {}

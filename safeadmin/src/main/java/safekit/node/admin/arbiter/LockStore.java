@@ -27,6 +27,7 @@ import safekit.core.problem.ProblemCode;
 import safekit.core.protection.ArbiterLock;
 import safekit.core.protection.LockAnswer;
 import safekit.core.protection.LockRequest;
+import safekit.core.protection.StoredLock;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
@@ -49,9 +50,6 @@ public final class LockStore {
 
     /** After this time without a request, a failure no longer concerns a running module. */
     private static final long FAILURE_NANOS = TimeUnit.SECONDS.toNanos(30);
-
-    /** Epochs, request numbers and steps have at most 18 digits. */
-    private static final long NUMBER_LIMIT = 1_000_000_000_000_000_000L;
 
     private final Path directory;
     private final LongSupplier clock;
@@ -108,7 +106,7 @@ public final class LockStore {
     LockAnswer handle(String module, String pair, LockRequest request)
             throws IOException, CommandFailed {
         if (LongStream.of(request.number(), request.steps().own(), request.steps().peer())
-                .anyMatch(number -> number < 0 || number >= NUMBER_LIMIT)) {
+                .anyMatch(number -> number < 0 || number >= StoredLock.NUMBER_LIMIT)) {
             throw new CommandFailed(
                     Code.INVALID_ARGUMENT, "a number of the request is out of range");
         }
@@ -121,7 +119,7 @@ public final class LockStore {
             ArbiterLock lock =
                     before != null && fits
                             ? before.lock()
-                            : ArbiterLock.fresh(random.nextLong(1, NUMBER_LIMIT));
+                            : ArbiterLock.fresh(random.nextLong(1, StoredLock.NUMBER_LIMIT));
             ArbiterLock.Step step = lock.handle(request);
             var next = new StoredLock(pair, step.next());
             if (!next.equals(durable) || clock.getAsLong() - entry.writtenAt >= DISK_TEST_NANOS) {

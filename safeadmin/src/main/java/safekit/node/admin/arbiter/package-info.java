@@ -1,5 +1,5 @@
 /**
- * The arbiter: {@link LockStore} keeps the locks of mirrors that run on other nodes, each as a
- * {@link StoredLock}.
+ * {@link LockStore} makes this node the arbiter of mirrors on other nodes. {@link Buckets} sets up
+ * a bucket as arbiter.
  */
 package safekit.node.admin.arbiter;

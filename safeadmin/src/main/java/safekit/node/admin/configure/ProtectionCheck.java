@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.cluster.ModuleProtection;
+import safekit.core.base.BucketUrl;
 import safekit.core.config.module.ArbiterRules;
 import safekit.core.config.module.MirrorPair;
 import safekit.core.config.module.ModuleConfig;
@@ -14,6 +15,7 @@ import safekit.core.config.module.network.Arbiter;
 import safekit.core.config.module.network.Fencing;
 import safekit.core.config.module.network.Heart;
 import safekit.node.admin.link.ProtectionSupport;
+import safekit.node.bucket.LockLocation;
 import safekit.node.cluster.Cluster;
 import safekit.node.home.Home;
 import safekit.node.local.Reporter;
@@ -53,7 +55,7 @@ public record ProtectionCheck(Home home, Cluster cluster) {
     static String describe(@Nullable ModuleConfig config) {
         Arbiter arbiter = arbiter(config);
         if (arbiter != null) {
-            return "the arbiter " + arbiter.node();
+            return "the arbiter " + arbiter.name();
         }
         return config == null ? "" : config.fencing() == null ? NOTHING : FENCING;
     }
@@ -66,7 +68,10 @@ public record ProtectionCheck(Home home, Cluster cluster) {
 
     /** Fails unless the node can be the arbiter of this pair. Contacts no node. */
     public void requireSuitable(String arbiter, List<String> pair) throws CommandFailed {
-        ArbiterRules.Unsuitable found = ArbiterRules.unsuitable(arbiter, pair, cluster.config());
+        ArbiterRules.Unsuitable found =
+                BucketUrl.isMeant(arbiter)
+                        ? null
+                        : ArbiterRules.unsuitable(arbiter, pair, cluster.config());
         if (found != null) {
             throw new CommandFailed(Code.INVALID_ARGUMENT, found.what())
                     .because(found.why())
@@ -108,8 +113,11 @@ public record ProtectionCheck(Home home, Cluster cluster) {
         }
         List<String> pair = pair(change);
         if (arbiter != null) {
-            requireSuitable(arbiter.node(), pair);
-            String unreachable = probe(arbiter.node(), ARBITER);
+            requireSuitable(arbiter.name(), pair);
+            String unreachable =
+                    arbiter.isBucket()
+                            ? missingCredentials(change, arbiter.name())
+                            : probe(arbiter.name(), ARBITER);
             if (unreachable != null) {
                 reporter.warn("Warning: the arbiter " + unreachable);
             }
@@ -126,6 +134,22 @@ public record ProtectionCheck(Home home, Cluster cluster) {
         for (String peer : others(pair)) {
             checkPeer(change, peer, feature, reporter);
         }
+    }
+
+    /**
+     * Only {@code arbiter add} may give a configured module a bucket, because it tests the store.
+     */
+    private @Nullable String missingCredentials(Change change, String url)
+            throws IOException, CommandFailed {
+        if (LockLocation.find(home, change.module(), url) != null) {
+            return null;
+        }
+        String command = "safekit arbiter add %s -m %s".formatted(url, change.module());
+        if (change.changesProtection()) {
+            throw new CommandFailed(Code.CONFLICT, "this node has no credentials for " + url)
+                    .advise("undo the change of <arbiter>, then run %s", command);
+        }
+        return url + " has no credentials here, so failover is not possible. Run " + command;
     }
 
     /**
@@ -254,6 +278,6 @@ public record ProtectionCheck(Home home, Cluster cluster) {
     }
 
     private static String node(@Nullable Arbiter arbiter) {
-        return arbiter == null ? "" : arbiter.node();
+        return arbiter == null ? "" : arbiter.name();
     }
 }

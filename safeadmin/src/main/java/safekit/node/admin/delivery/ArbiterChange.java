@@ -16,6 +16,7 @@ import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.LockOperations;
+import safekit.core.base.BucketUrl;
 import safekit.core.compare.Difference;
 import safekit.core.compare.SharedSettings;
 import safekit.core.config.module.ModuleConfig;
@@ -25,6 +26,8 @@ import safekit.core.config.module.network.ArbiterText;
 import safekit.core.config.module.network.Heart;
 import safekit.core.config.xml.XmlBytes;
 import safekit.core.protection.Protection;
+import safekit.node.admin.arbiter.BucketArguments;
+import safekit.node.admin.arbiter.Buckets;
 import safekit.node.admin.configure.ProtectionCheck;
 import safekit.node.admin.configure.Services;
 import safekit.node.admin.install.Delivery;
@@ -51,6 +54,7 @@ public final class ArbiterChange {
     private final Services services;
     private final ModuleDelivery delivery;
     private final Answer.Handler here;
+    private final Buckets buckets;
 
     /** A mirror that is configured on this node. */
     private record Mirror(ModuleHome home, ModuleConfig config, Heart heart, List<String> pair) {
@@ -62,29 +66,37 @@ public final class ArbiterChange {
     /**
      * @param here runs a request on this node
      */
-    public ArbiterChange(Services services, ModuleDelivery delivery, Answer.Handler here) {
+    public ArbiterChange(
+            Services services, ModuleDelivery delivery, Answer.Handler here, Buckets buckets) {
+        this.buckets = buckets;
         this.services = services;
         this.delivery = delivery;
         this.here = here;
     }
 
-    public synchronized void add(String node, Call call) throws IOException, CommandFailed {
+    public synchronized void add(String typed, Call call) throws IOException, CommandFailed {
+        BucketUrl bucket = BucketUrl.isMeant(typed) ? BucketArguments.url(typed) : null;
+        String arbiter = bucket == null ? typed : bucket.toString();
         Mirror mirror = mirror(call.module());
         var check = new ProtectionCheck(services.home(), services.cluster().required());
-        check.requireSuitable(node, mirror.pair());
+        check.requireSuitable(arbiter, mirror.pair());
         Arbiter before = mirror.heart().arbiter();
-        boolean isNew = before == null || !before.node().equals(node);
-        check.requireSupport(List.of(node));
+        boolean isNew = before == null || !before.name().equals(arbiter);
+        if (bucket == null) {
+            check.requireSupport(List.of(arbiter));
+        } else if (!isNew) {
+            buckets.prepare(mirror.name(), bucket, false, mirror.pair(), sessions(call), call);
+        }
         if (!isNew && !arbitersDiffer(mirror)) {
-            call.step("%s is already the arbiter of %s".formatted(node, mirror.name()));
-            awaitProtection(mirror, node, 0, call);
+            call.step("%s is already the arbiter of %s".formatted(arbiter, mirror.name()));
+            awaitProtection(mirror, arbiter, 0, call);
             return;
         }
         requireNoOtherChange(mirror);
         requirePeer(mirror, call);
         check.requireSupport(mirror.pair());
         if (isNew) {
-            forget(sessions(call), node, mirror.name(), call);
+            prepare(arbiter, mirror.name(), mirror.pair(), call);
         }
         Duration timeout =
                 before != null
@@ -94,8 +106,9 @@ public final class ArbiterChange {
                                         Arbiter.DEFAULT_TIMEOUT,
                                         Arbiter.maxTimeout(mirror.heart())));
         long startMicros = TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis());
-        apply(mirror, xml -> ArbiterText.with(xml, node, timeout), call);
-        awaitProtection(mirror, node, isNew ? startMicros : 0, call);
+        apply(mirror, xml -> ArbiterText.with(xml, arbiter, timeout), call);
+        buckets.keepOnly(mirror.name(), arbiter);
+        awaitProtection(mirror, arbiter, isNew ? startMicros : 0, call);
     }
 
     public synchronized void remove(Call call) throws IOException, CommandFailed {
@@ -107,6 +120,7 @@ public final class ArbiterChange {
         requireNoOtherChange(mirror);
         requirePeer(mirror, call);
         apply(mirror, ArbiterText::without, call);
+        buckets.keepOnly(mirror.name(), "");
         boolean hasWitness =
                 mirror.config().checkers().stream().anyMatch(Checker.Splitbrain.class::isInstance);
         String protection =
@@ -116,9 +130,14 @@ public final class ArbiterChange {
         call.step("%s no longer has an arbiter. %s".formatted(mirror.name(), protection));
     }
 
-    /** Deletes the lock that an arbiter may still store from an earlier use of the module name. */
-    public static void forget(NodeSession.Opener sessions, String arbiter, String module, Call call)
+    /** Readies a new arbiter, without any lock that it may still store from an earlier use. */
+    public void prepare(String arbiter, String module, List<String> pair, Call call)
             throws IOException, CommandFailed {
+        NodeSession.Opener sessions = sessions(call);
+        if (BucketUrl.isMeant(arbiter)) {
+            buckets.prepare(module, BucketArguments.url(arbiter), true, pair, sessions, call);
+            return;
+        }
         var forget = LockOperations.FORGET.arguments().with(Common.MODULE, module);
         try (NodeSession session = sessions.open(arbiter)) {
             String _ = session.call(call.request(forget));

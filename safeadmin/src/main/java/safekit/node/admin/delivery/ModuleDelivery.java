@@ -77,7 +77,7 @@ public final class ModuleDelivery {
         var nodes = new ArrayList<>(cluster.required().config().nodes());
         Arbiter arbiter = ProtectionCheck.arbiter(edited(module, call));
         if (arbiter != null && nodes.size() > 2) {
-            nodes.remove(arbiter.node());
+            nodes.remove(arbiter.name());
         }
         return nodes;
     }

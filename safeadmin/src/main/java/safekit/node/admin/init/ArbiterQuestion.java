@@ -4,8 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
+import safekit.api.catalog.BucketOptions;
 import safekit.api.init.Question;
+import safekit.core.base.BucketUrl;
 import safekit.core.init.TypedAnswers;
+import safekit.node.admin.arbiter.BucketArguments;
 import safekit.node.admin.configure.ProtectionCheck;
 import safekit.node.cluster.Cluster;
 
@@ -30,9 +33,12 @@ record ArbiterQuestion(InitAnswers answers) {
                 KEY, "Arbiter that prevents split brain (a third node, or none)", suggestion);
     }
 
-    /** The chosen node; null for no arbiter. */
-    @Nullable String node() {
+    /** The chosen node or bucket; null for no arbiter. */
+    @Nullable String node() throws CommandFailed {
         String typed = answers.text(KEY).strip();
+        if (BucketUrl.isMeant(typed)) {
+            return BucketArguments.url(typed).toString();
+        }
         Cluster cluster = answers.clusters().current();
         if (cluster != null && cluster.config().nodes().contains(typed)) {
             return typed;
@@ -45,6 +51,14 @@ record ArbiterQuestion(InitAnswers answers) {
     void check() throws CommandFailed {
         String node = node();
         if (node == null) {
+            return;
+        }
+        if (BucketUrl.isMeant(node) && answers.mirror()) {
+            if (answers.text(BucketOptions.SECRET_KEY.key()).isBlank()) {
+                throw new CommandFailed(
+                        Code.INVALID_ARGUMENT,
+                        "a bucket needs credentials: give it with --arbiter on a terminal, or also export AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
+            }
             return;
         }
         if (!answers.mirror() || answers.needsCluster()) {

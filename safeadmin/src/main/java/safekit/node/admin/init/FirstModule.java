@@ -54,7 +54,8 @@ public record FirstModule(
         ClusterCommands clusters,
         Topology topology,
         Answer.Handler here,
-        ModuleDelivery delivery) {
+        ModuleDelivery delivery,
+        ArbiterChange arbiters) {
     /** Reads the template and the answers of a call. */
     public InitAnswers answers(Call call) throws IOException, CommandFailed {
         var given = new LinkedHashMap<String, String>();
@@ -178,8 +179,7 @@ public record FirstModule(
             String arbiter = new ArbiterQuestion(answers).node();
             if (arbiter != null) {
                 xml = ArbiterText.with(xml, arbiter, Arbiter.DEFAULT_TIMEOUT);
-                var sessions = new NodeSession.Opener(home, cluster, here, call.caller().user());
-                ArbiterChange.forget(sessions, arbiter, module, call);
+                arbiters.prepare(arbiter, module, nodes, call);
             }
             DurableFile.write(home.module(module).userconfig(), xml);
             createDirectories(nodes, cluster, directories(answers, xml), call);

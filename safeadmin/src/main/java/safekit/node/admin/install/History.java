@@ -62,6 +62,19 @@ public final class History {
         }
     }
 
+    /**
+     * Writes the configuration that is in effect to a {@code .safe} file, without unapplied edits.
+     */
+    public static void packActive(ModuleHome module, Path archive) throws IOException {
+        Path draft = FileTree.createPrivateDirectory(archive.resolveSibling("draft"));
+        try {
+            FileTree.copy(ConfigSignature.files(module.active()), module.active(), draft);
+            ModuleArchive.pack(draft, archive);
+        } finally {
+            FileTree.delete(draft);
+        }
+    }
+
     private Path file(ModuleHome module, LocalDateTime date) {
         return directory.resolve(module.name() + "_" + FILE_DATE.format(date) + ".safe");
     }

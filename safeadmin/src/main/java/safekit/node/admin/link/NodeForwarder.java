@@ -93,7 +93,7 @@ public record NodeForwarder(Home home, ClusterCommands clusters, Answer.Handler 
             Heart heart = config == null ? null : config.heart();
             Arbiter arbiter = heart == null ? null : heart.arbiter();
             if (arbiter != null) {
-                nodes.remove(arbiter.node());
+                nodes.remove(arbiter.name());
             }
         }
         return nodes;

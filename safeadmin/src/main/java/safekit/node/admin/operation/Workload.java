@@ -41,6 +41,7 @@ public enum Workload {
                     "checkcert",
                     "webserver status",
                     "boot webstatus",
+                    "backup list",
                     "rfsdiff");
 
     private static final Set<String> WAITING_QUERIES =

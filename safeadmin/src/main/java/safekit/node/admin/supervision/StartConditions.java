@@ -1,6 +1,8 @@
 package safekit.node.admin.supervision;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +46,17 @@ final class StartConditions {
     /** The volumes come first: without its volume a directory is missing, but must not be made. */
     private static String unmet(ModuleHome module, ModuleConfig config, Order order)
             throws IOException {
+        if (Files.exists(module.restoring())) {
+            List<String> lines = Files.readAllLines(module.restoring());
+            return "the restore of a backup has not finished. If it was interrupted, repeat it with safekit backup restore %s -m %s. To go back instead, %sdelete %s"
+                    .formatted(
+                            lines.isEmpty() ? "ID" : lines.getFirst(),
+                            module.name(),
+                            lines.size() < 2
+                                    ? ""
+                                    : "put the files from %s in place and ".formatted(lines.get(1)),
+                            module.restoring());
+        }
         Volumes volumes = Volumes.inspect(module, config);
         for (WrongVolume wrong : volumes.wrong()) {
             if (!wrong.isAcceptedBy(order)) {

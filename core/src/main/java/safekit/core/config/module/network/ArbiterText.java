@@ -22,10 +22,13 @@ public final class ArbiterText {
     private ArbiterText() {}
 
     /** The text with this arbiter, which replaces an existing one. */
-    public static String with(String xml, String node, Duration timeout) {
+    public static String with(String xml, String name, Duration timeout) {
         String element =
-                "<arbiter node=\"%s\" timeout=\"%s\"/>"
-                        .formatted(node, DurationUnit.MILLISECOND.format(timeout));
+                "<arbiter %s=\"%s\" timeout=\"%s\"/>"
+                        .formatted(
+                                Arbiter.attribute(name),
+                                name,
+                                DurationUnit.MILLISECOND.format(timeout));
         MatchResult existing = find(ARBITER, xml);
         if (existing != null) {
             return xml.substring(0, existing.start()) + element + xml.substring(existing.end());

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import safekit.core.base.BucketUrl;
 import safekit.core.config.DurationUnit;
 import safekit.core.config.Findings;
 import safekit.core.config.HostAddress;
@@ -61,12 +62,28 @@ public final class NetworkReader {
             return null;
         }
         ElementReader reader = new ElementReader(element, findings);
-        String node = reader.required("node");
+        String name = arbiterName(reader);
         Duration timeout =
                 reader.duration(
                         "timeout", DurationUnit.MILLISECOND, Arbiter.DEFAULT_TIMEOUT.toMillis());
         reader.finish();
-        return new Arbiter(node, timeout, reader.source());
+        return new Arbiter(name, timeout, reader.source());
+    }
+
+    private static String arbiterName(ElementReader reader) {
+        String bucket = reader.text("bucket", "");
+        String node = bucket.isEmpty() ? reader.required("node") : reader.text("node", "");
+        BucketUrl url = BucketUrl.parse(bucket);
+        if (BucketUrl.isMeant(node) || (!node.isEmpty() && !bucket.isEmpty())) {
+            reader.invalid(
+                    "node",
+                    node,
+                    "either a node or a bucket",
+                    "for a bucket, use only the attribute bucket");
+        } else if (url == null && !bucket.isEmpty()) {
+            reader.invalid("bucket", bucket, BucketUrl.EXPECTED, "");
+        }
+        return url == null ? node : url.toString();
     }
 
     private Heartbeat heartbeat(XmlElement element, Duration pulse, Duration timeout) {

@@ -30,7 +30,7 @@ public final class NetworkXml {
         if (arbiter != null) {
             builder.add(
                     new XmlBuilder("arbiter", arbiter.source())
-                            .set("node", arbiter.node())
+                            .set(Arbiter.attribute(arbiter.name()), arbiter.name())
                             .set("timeout", DurationUnit.MILLISECOND.format(arbiter.timeout()))
                             .build());
         }

@@ -1,5 +1,7 @@
 package safekit.core.config.module.replication;
 
+import java.time.LocalDateTime;
+import org.jspecify.annotations.Nullable;
 import safekit.core.base.Check;
 import safekit.core.base.LocalTimestamp;
 
@@ -11,6 +13,7 @@ import safekit.core.base.LocalTimestamp;
 public record CronSchedule(
         long minutes, long hours, long days, long months, long weekdays, boolean eitherDay) {
     private static final int SUNDAY_TOO = 7;
+    private static final int CALENDAR_CYCLE_YEARS = 28;
 
     /** Reads the five fields of a valid line. */
     public static CronSchedule parse(String text) {
@@ -34,12 +37,36 @@ public record CronSchedule(
      * @param weekday 0 = Sunday to 6 = Saturday
      */
     public boolean matches(LocalTimestamp time, int weekday) {
-        boolean day = has(days, time.day());
-        boolean dayOfWeek = has(weekdays, weekday);
         return has(minutes, time.minute())
                 && has(hours, time.hour())
-                && has(months, time.month())
-                && (eitherDay ? day || dayOfWeek : day && dayOfWeek);
+                && matchesDate(time.month(), time.day(), weekday);
+    }
+
+    /**
+     * The first minute after this time that the line means; null if it names a day that never
+     * comes.
+     */
+    public @Nullable LocalDateTime next(LocalDateTime after) {
+        LocalDateTime time = after.withSecond(0).withNano(0).plusMinutes(1);
+        while (time.getYear() <= after.getYear() + CALENDAR_CYCLE_YEARS) {
+            if (!matchesDate(
+                    time.getMonthValue(),
+                    time.getDayOfMonth(),
+                    time.getDayOfWeek().getValue() % SUNDAY_TOO)) {
+                time = time.toLocalDate().plusDays(1).atStartOfDay();
+            } else if (has(hours, time.getHour()) && has(minutes, time.getMinute())) {
+                return time;
+            } else {
+                time = time.plusMinutes(1);
+            }
+        }
+        return null;
+    }
+
+    private boolean matchesDate(int month, int dayOfMonth, int weekday) {
+        boolean day = has(days, dayOfMonth);
+        boolean dayOfWeek = has(weekdays, weekday);
+        return has(months, month) && (eitherDay ? day || dayOfWeek : day && dayOfWeek);
     }
 
     private static boolean has(long mask, int bit) {

@@ -5,7 +5,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the five time fields of a crontab line. */
-final class Crontab {
+public final class Crontab {
     private static final List<Integer> LEAST = List.of(0, 0, 1, 1, 0);
     private static final List<Integer> MOST = List.of(59, 23, 31, 12, 7);
     private static final List<String> FIELDS =
@@ -16,7 +16,7 @@ final class Crontab {
     private Crontab() {}
 
     /** What is wrong with the line, or null. */
-    static @Nullable String problem(String text) {
+    public static @Nullable String problem(String text) {
         String[] fields = text.strip().split("\\s+", -1);
         if (text.startsWith("/")) {
             return "this is the syntax of schtasks on Windows";

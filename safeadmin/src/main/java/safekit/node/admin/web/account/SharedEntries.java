@@ -85,6 +85,16 @@ public final class SharedEntries implements AutoCloseable {
         return exchange.outdatedNodes();
     }
 
+    public boolean isReadable() {
+        try {
+            SharedState _ = store.state();
+            return true;
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "{0}", e.getMessage());
+            return false;
+        }
+    }
+
     /** All entries. Unlike {@link #get}, this fails while the stored entries are unreadable. */
     public Map<String, String> all() throws IOException {
         return store.state().values();

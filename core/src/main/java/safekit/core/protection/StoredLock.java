@@ -1,4 +1,4 @@
-package safekit.node.admin.arbiter;
+package safekit.core.protection;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -6,16 +6,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
-import safekit.core.protection.ArbiterLock;
 import safekit.core.protection.ArbiterLock.Side;
-import safekit.core.protection.Hold;
 
 /**
  * The file of one module's lock (docs/protocol/files.md).
  *
  * @param pair the names of the nodes that the two sides of the lock stand for
  */
-record StoredLock(String pair, ArbiterLock lock) {
+public record StoredLock(String pair, ArbiterLock lock) {
+    /** Epochs, request numbers and steps have at most 18 digits. */
+    public static final long NUMBER_LIMIT = 1_000_000_000_000_000_000L;
+
     /** The size of the file, so that it can be overwritten in place. */
     private static final int SIZE = 4096;
 
@@ -27,7 +28,7 @@ record StoredLock(String pair, ArbiterLock lock) {
     private static final Pattern SECOND =
             Pattern.compile("SKAL2" + NUMBER + SIDE + SIDE + NUMBER + NUMBER + " (.+)");
 
-    byte[] bytes() {
+    String line() {
         String line =
                 String.join(
                         " ",
@@ -37,7 +38,11 @@ record StoredLock(String pair, ArbiterLock lock) {
                         text(lock.second()),
                         lock.first().steps() + " " + lock.second().steps(),
                         pair);
-        byte[] text = (line + " " + checksum(line) + "\n").getBytes(StandardCharsets.UTF_8);
+        return line + " " + checksum(line) + "\n";
+    }
+
+    public byte[] bytes() {
+        byte[] text = line().getBytes(StandardCharsets.UTF_8);
         byte[] padded = Arrays.copyOf(text, Math.max(SIZE, text.length));
         Arrays.fill(padded, text.length, padded.length, (byte) ' ');
         return padded;
@@ -54,7 +59,7 @@ record StoredLock(String pair, ArbiterLock lock) {
     }
 
     /** Null if the text is damaged or has another format. Version 1 has no steps. */
-    static @Nullable StoredLock parse(String text) {
+    public static @Nullable StoredLock parse(String text) {
         Matcher line = LINE.matcher(text);
         if (!line.matches() || !checksum(line.group(1)).equals(line.group(3))) {
             return null;

@@ -8,18 +8,29 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import safekit.api.Common;
+import safekit.api.Operation;
+import safekit.api.catalog.BackupOperations;
 import safekit.api.catalog.DrillOperations;
 import safekit.core.local.LocalMessage.Request;
 
-/** Shows the plan of a drill, and runs the drill if the user agrees. */
-final class DrillConsent {
+/** Shows the plan of a drill or a restore, and runs it if the user agrees. */
+final class Consent {
     private static final String YES = DrillOperations.YES.key() + "=on";
     private static final String DRY_RUN = Common.DRY_RUN.key() + "=on";
 
-    private DrillConsent() {}
+    private Consent() {}
 
-    static boolean isNeeded(List<String> words) {
-        return !words.contains(YES) && !words.contains(DRY_RUN);
+    static boolean isNeeded(Operation<?> operation, List<String> words) {
+        boolean interrupts =
+                operation.name().equals(DrillOperations.DRILL.name())
+                        || (operation.name().equals(BackupOperations.RESTORE.name())
+                                && words.stream()
+                                        .noneMatch(
+                                                word ->
+                                                        word.startsWith(
+                                                                BackupOperations.TARGET.key()
+                                                                        + "=")));
+        return interrupts && !words.contains(YES) && !words.contains(DRY_RUN);
     }
 
     static int ask(Path socket, Request request)

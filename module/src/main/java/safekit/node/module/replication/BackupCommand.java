@@ -1,0 +1,114 @@
+package safekit.node.module.replication;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import safekit.core.mirror.MirrorState;
+import safekit.core.mirror.TakeoverForecast;
+import safekit.core.problem.Problem;
+import safekit.core.problem.ProblemCode;
+import safekit.linux.process.ProcessIdentity;
+import safekit.linux.process.Termination;
+import safekit.node.order.BackupWords;
+import safekit.replication.settings.FrozenFiles;
+
+/**
+ * Watches the command of {@code safekit backup run}. The files stay frozen until its process ends.
+ * If the freeze has to end earlier, the command is terminated. Thread-safe.
+ */
+public final class BackupCommand {
+    private static final long RESERVE_BYTES = 64 << 20;
+    private static final Duration POLL = Duration.ofMillis(50);
+    private static final Duration TIME_TO_TERMINATE = Duration.ofSeconds(5);
+
+    private final BackupWords.Begin request;
+    private final ProcessIdentity process;
+    private final FrozenFiles files;
+    private final List<Path> directories;
+    private volatile boolean ended;
+
+    /** Freezes the files, or fails with the reason. {@link #watch} must follow. */
+    public BackupCommand(BackupWords.Begin request, Replication replication, Path spoolDirectory)
+            throws IOException {
+        this.request = request;
+        ProcessIdentity found = ProcessIdentity.of(request.pid());
+        if (found == null) {
+            throw new IOException("there is no process " + request.pid());
+        }
+        process = found;
+        directories = replication.directories();
+        files = replication.freeze(spoolDirectory, (long) request.spoolMib() << 20);
+    }
+
+    public int id() {
+        return request.id();
+    }
+
+    public BackupWords.State state() {
+        if (ended && files.isFinished()) {
+            return BackupWords.State.ENDED;
+        }
+        return files.hasBegun() && !ended && failure().isEmpty()
+                ? BackupWords.State.FROZEN
+                : BackupWords.State.BUSY;
+    }
+
+    /** Why the backup was aborted; empty if it was not. */
+    public String failure() {
+        return files.failure();
+    }
+
+    public List<Problem> problems(String module) {
+        return state() == BackupWords.State.ENDED
+                ? List.of()
+                : List.of(
+                        ProblemCode.BACKUP_RUNNING
+                                .here()
+                                .in(module)
+                                .with("used", files.spooledBytes() >> 20)
+                                .with("limit", request.spoolMib()));
+    }
+
+    /** Returns when the command has ended. */
+    public void watch(Supplier<MirrorState> mirror) {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(request.seconds());
+        try {
+            while (process.isAlive()) {
+                String obstacle =
+                        System.nanoTime() - deadline > 0
+                                ? "the command has reached its time limit of %d s (-t)"
+                                        .formatted(request.seconds())
+                                : TakeoverForecast.backupObstacle(mirror.get());
+                if (!obstacle.isEmpty()) {
+                    files.abort(obstacle);
+                }
+                requireRoomToApply();
+                if (!failure().isEmpty()) {
+                    Termination.withDescendants(process.id(), TIME_TO_TERMINATE);
+                    break;
+                }
+                LockSupport.parkNanos(POLL.toNanos());
+            }
+            files.release();
+        } catch (IOException e) {
+            files.abort("the command cannot be monitored: " + e.getMessage());
+        }
+        ended = true;
+    }
+
+    /**
+     * The spool was acknowledged, so a takeover must be able to apply it. Small files take more
+     * space than their changes.
+     */
+    private void requireRoomToApply() {
+        for (Path directory : directories) {
+            if (directory.toFile().getUsableSpace() < 2 * files.spooledBytes() + RESERVE_BYTES) {
+                files.abort("the volume of %s is nearly full".formatted(directory));
+            }
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package safekit.node.order;
+
+import java.util.List;
+
+/** The requests about a backup that safeadmin sends to a module process. */
+public final class BackupWords {
+    public static final String BEGIN = "backup-begin";
+
+    /**
+     * Followed by the id. The answer is a {@link State}, or the reason why the backup was aborted.
+     */
+    public static final String STATE = "backup-state";
+
+    private BackupWords() {}
+
+    /** What the replicated files are doing. */
+    public enum State {
+        /** The secondary is applying changes, before or after the command. */
+        BUSY,
+        FROZEN,
+        ENDED
+    }
+
+    /**
+     * @param pid the process that runs the command
+     */
+    public record Begin(int id, int pid, int spoolMib, int seconds) {
+        public String[] words() {
+            return new String[] {BEGIN, "" + id, "" + pid, "" + spoolMib, "" + seconds};
+        }
+
+        public static Begin parse(List<String> words) {
+            int[] numbers = words.stream().skip(1).mapToInt(Integer::parseInt).toArray();
+            return new Begin(numbers[0], numbers[1], numbers[2], numbers[3]);
+        }
+    }
+}

@@ -1,0 +1,220 @@
+package safekit.node.admin.backup;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.stream.Stream;
+import safekit.api.CommandFailed;
+import safekit.api.Parameter;
+import safekit.api.Problem.Code;
+import safekit.api.backup.BackupList;
+import safekit.api.catalog.BackupOperations;
+import safekit.core.backup.BackupPlan;
+import safekit.core.backup.BackupProgress;
+import safekit.core.base.BucketUrl;
+import safekit.core.config.module.replication.Rfs;
+import safekit.node.admin.arbiter.BucketArguments;
+import safekit.node.admin.configure.Services;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.web.account.SharedEntries;
+import safekit.node.bucket.Bucket;
+import safekit.node.bucket.BucketAccess;
+import safekit.node.home.ModuleHome;
+import safekit.node.local.Answer;
+import safekit.node.problem.ProblemBoard;
+
+/** Registers the backup commands, and handles those about the settings. */
+public final class BackupHandlers {
+    /** restic retries an unreachable repository for minutes. */
+    private static final Duration LIST_TIMEOUT = Duration.ofSeconds(25);
+
+    private final Mirrors mirrors;
+    private final BackupStore store;
+    private final ScheduledBackups scheduled;
+
+    /**
+     * @param here runs a request on this node
+     */
+    public BackupHandlers(
+            Services services, SharedEntries entries, Handlers handlers, Answer.Handler here) {
+        mirrors = new Mirrors(services, here);
+        store = new BackupStore(entries);
+        scheduled = new ScheduledBackups(mirrors, store);
+        var freeze = new FreezeHandlers(mirrors);
+        var restore = new Restore(mirrors, store, handlers);
+        handlers.add(BackupOperations.BEGIN, freeze::begin);
+        handlers.addAction(BackupOperations.END, freeze::end);
+        handlers.addAction(BackupOperations.SET, this::set);
+        handlers.addAction(BackupOperations.OFF, this::off);
+        handlers.add(BackupOperations.LIST, this::list);
+        handlers.addAction(BackupOperations.NOW, scheduled::now);
+        handlers.addAction(BackupOperations.RESTORE, restore::restore);
+        handlers.addAction(BackupOperations.DRILL, restore::drill);
+    }
+
+    public void start(ProblemBoard board) {
+        board.addSource("the backups", scheduled);
+    }
+
+    private synchronized void set(Call call) throws IOException, CommandFailed {
+        String module = call.module();
+        require(
+                mirrors.replication(module).async() == Rfs.Acknowledgement.SECOND,
+                "backups need async=\"second\" in <rfs>, because they delay the writes to the secondary's files");
+        BackupStore.Settings before = store.find(module);
+        BackupStore.Settings next =
+                changed(
+                        before != null
+                                ? before
+                                : new BackupStore.Settings(
+                                        BackupPlan.DEFAULTS, "", BucketAccess.DEFAULTS),
+                        call);
+        String repository = next.plan().repository();
+        for (String other : store.modules()) {
+            require(
+                    other.equals(module)
+                            || !store.required(other).plan().repository().equals(repository),
+                    "%s is the repository of %s, and their backups would lock each other out: choose another path"
+                            .formatted(repository, other));
+        }
+        requireBucket(next);
+        boolean isNew = new Restic(mirrors.home(module), next, call).openOrCreate();
+        boolean isOther = before == null || !before.plan().repository().equals(repository);
+        require(
+                isNew
+                        || !isOther
+                        || Stream.of(
+                                        BackupOperations.KEEP_DAILY,
+                                        BackupOperations.KEEP_WEEKLY,
+                                        BackupOperations.KEEP_MONTHLY)
+                                .allMatch(call::has),
+                repository
+                        + " exists, and the next backup will remove old ones from it: say how many to keep with --keep-daily, --keep-weekly and --keep-monthly");
+        call.step(
+                isNew
+                        ? "Created the repository %s. Keep its password outside this site: without it, no backup can be restored"
+                                .formatted(repository)
+                        : "Using the existing repository " + repository);
+        ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
+        if (isOther) {
+            store.record(module, BackupProgress.setUpAt(now.toEpochSecond()));
+        }
+        store.put(module, next);
+        store.entries().distribute(call);
+        try {
+            String _ = mirrors.askPeer(BackupOperations.LIST, call);
+        } catch (CommandFailed failed) {
+            call.warnWithLabel("the other node cannot use the repository: " + failed.sentence());
+        }
+        call.step(
+                "The next backup is due at %s. To take one now: safekit backup now -m %s"
+                        .formatted(due(module, next.plan()), module));
+    }
+
+    /** restic would create a misspelled bucket, and takes minutes to report an unreachable one. */
+    private static void requireBucket(BackupStore.Settings settings) throws CommandFailed {
+        BucketUrl url = BucketUrl.parse(settings.plan().repository());
+        if (url == null) {
+            return;
+        }
+        try (var bucket = new Bucket(url, settings.access(), Duration.ofSeconds(10))) {
+            var _ = bucket.get("config");
+        } catch (IOException e) {
+            throw new CommandFailed(Code.FAILED, url + " cannot be read")
+                    .because(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static BackupStore.Settings changed(BackupStore.Settings before, Call call)
+            throws CommandFailed {
+        BackupPlan old = before.plan();
+        String repository = given(call, BackupOperations.REPOSITORY, old.repository()).strip();
+        boolean isBucket = BucketUrl.isMeant(repository);
+        require(
+                isBucket || repository.matches("(/|sftp:)\\P{Cntrl}+"),
+                "the repository must be " + BackupOperations.REPOSITORY.description());
+        var plan =
+                new BackupPlan(
+                        isBucket ? BucketArguments.url(repository).toString() : repository,
+                        given(call, BackupOperations.SCHEDULE, old.schedule()).strip(),
+                        given(call, BackupOperations.KEEP_DAILY, old.keepDaily()),
+                        given(call, BackupOperations.KEEP_WEEKLY, old.keepWeekly()),
+                        given(call, BackupOperations.KEEP_MONTHLY, old.keepMonthly()),
+                        FreezeHandlers.limit(call, BackupOperations.SPOOL, old.spoolMib()),
+                        FreezeHandlers.limit(call, BackupOperations.SECONDS, old.seconds()));
+        String problem = plan.scheduleProblem();
+        require(
+                problem == null,
+                "the schedule must be a time such as 02:30, or five crontab fields such as '0 */6 * * *': "
+                        + problem);
+        String password = given(call, BackupOperations.PASSWORD, before.password());
+        require(
+                !password.isBlank(),
+                "the repository needs a password: run the command on a terminal, or export RESTIC_PASSWORD");
+        require(
+                password.matches("\\P{Cntrl}+") && password.equals(password.strip()),
+                "the password has a control character, or a space at one end");
+        return new BackupStore.Settings(
+                plan,
+                password,
+                isBucket ? BucketArguments.access(call, before.access()) : BucketAccess.DEFAULTS);
+    }
+
+    private static <T> T given(Call call, Parameter<T> parameter, T stored) {
+        T value = call.find(parameter);
+        return value == null || value.toString().isEmpty() ? stored : value;
+    }
+
+    private static void require(boolean valid, String message) throws CommandFailed {
+        if (!valid) {
+            throw new CommandFailed(Code.INVALID_ARGUMENT, message);
+        }
+    }
+
+    /** Also works for a module that was uninstalled. */
+    private synchronized void off(Call call) throws IOException, CommandFailed {
+        BackupStore.Settings settings = store.find(call.module());
+        if (settings == null) {
+            call.step(mirrors.home(call.module()).name() + " has no scheduled backups");
+            return;
+        }
+        store.put(call.module(), null);
+        store.entries().distribute(call);
+        call.step(
+                "%s is no longer backed up. Its backups stay in %s"
+                        .formatted(call.module(), settings.plan().repository()));
+    }
+
+    private BackupList list(Call call) throws IOException, CommandFailed {
+        ModuleHome home = mirrors.home(call.module());
+        String module = home.name();
+        BackupStore.Settings settings = store.find(module);
+        if (settings == null) {
+            return new BackupList(module, null, null, null, List.of(), null);
+        }
+        List<BackupList.Backup> backups = List.of();
+        String error = null;
+        try {
+            backups = new Restic(home, settings, call).list(LIST_TIMEOUT);
+        } catch (CommandFailed failed) {
+            error = failed.sentence();
+        }
+        return new BackupList(
+                module,
+                settings.plan(),
+                store.progress(module),
+                due(module, settings.plan()),
+                backups,
+                error);
+    }
+
+    private String due(String module, BackupPlan plan) throws IOException {
+        return store.progress(module)
+                .due(plan, ZonedDateTime.now(ZoneId.systemDefault()))
+                .format(DateTimeFormatter.ISO_OFFSET_DATE_TIME);
+    }
+}

@@ -1,0 +1,77 @@
+package safekit.node.admin.backup;
+
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
+import safekit.api.Problem.Code;
+import safekit.core.backup.BackupPlan;
+import safekit.core.backup.BackupProgress;
+import safekit.core.notification.SharedTargets;
+import safekit.node.admin.operation.Json;
+import safekit.node.admin.web.account.SharedEntries;
+import safekit.node.bucket.BucketAccess;
+
+/** The settings and the progress of scheduled backups, among the entries that all nodes share. */
+record BackupStore(SharedEntries entries) {
+    /**
+     * @param access {@link BucketAccess#DEFAULTS} unless the repository is in a bucket
+     */
+    public record Settings(BackupPlan plan, String password, BucketAccess access) {
+        /** Hides the password. */
+        @Override
+        public String toString() {
+            return plan.toString();
+        }
+    }
+
+    /**
+     * The modules that have scheduled backups; none while the entries are unreadable, which status
+     * reports.
+     */
+    List<String> modules() throws IOException {
+        return !entries.isReadable()
+                ? List.of()
+                : entries.all().keySet().stream()
+                        .filter(
+                                key ->
+                                        key.startsWith(SharedTargets.BACKUP)
+                                                && key.endsWith("/settings"))
+                        .map(key -> key.split("/", -1)[1])
+                        .toList();
+    }
+
+    @Nullable Settings find(String module) throws IOException {
+        String json = entries.get(key(module, "settings"));
+        return json == null ? null : Json.read(Settings.class, json);
+    }
+
+    Settings required(String module) throws IOException, CommandFailed {
+        Settings settings = find(module);
+        if (settings == null) {
+            throw new CommandFailed(Code.NOT_FOUND, module + " has no backup repository")
+                    .advise("see %s", "safekit help backup set");
+        }
+        return settings;
+    }
+
+    /**
+     * @param settings null ends the module's backups
+     */
+    void put(String module, @Nullable Settings settings) throws IOException {
+        entries.put(key(module, "settings"), settings == null ? null : Json.write(settings));
+    }
+
+    BackupProgress progress(String module) throws IOException {
+        String json = entries.get(key(module, "progress"));
+        return json == null ? BackupProgress.setUpAt(0) : Json.read(BackupProgress.class, json);
+    }
+
+    void record(String module, BackupProgress progress) throws IOException {
+        entries.put(key(module, "progress"), Json.write(progress));
+    }
+
+    private static String key(String module, String name) {
+        return SharedTargets.BACKUP + module + "/" + name;
+    }
+}

@@ -1,0 +1,88 @@
+package safekit.node.admin.backup;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
+import safekit.api.CommandFailed;
+import safekit.api.Parameter;
+import safekit.api.Problem.Code;
+import safekit.api.backup.FrozenDirectories;
+import safekit.api.catalog.BackupOperations;
+import safekit.api.catalog.MaintenanceOperations;
+import safekit.core.backup.BackupPlan;
+import safekit.node.admin.operation.Call;
+import safekit.node.order.BackupWords;
+
+/**
+ * safeadmin's part of {@code safekit backup run}. The command itself runs in the script {@code
+ * backup-run}.
+ */
+record FreezeHandlers(Mirrors mirrors) {
+    private static final Duration POLL = Duration.ofMillis(50);
+
+    FrozenDirectories begin(Call call) throws IOException, CommandFailed {
+        List<String> directories = mirrors.directories(call.module());
+        var request =
+                new BackupWords.Begin(
+                        call.get(BackupOperations.ID),
+                        call.get(MaintenanceOperations.OWNER),
+                        limit(call, BackupOperations.SPOOL, BackupPlan.DEFAULTS.spoolMib()),
+                        limit(call, BackupOperations.SECONDS, BackupPlan.DEFAULTS.seconds()));
+        mirrors.requireSecondary(call.module());
+        String refused = "the backup cannot begin";
+        String _ = ask(call, refused, request.words());
+        await(BackupWords.State.FROZEN, call, refused);
+        return new FrozenDirectories(directories);
+    }
+
+    void end(Call call) throws CommandFailed {
+        await(
+                BackupWords.State.ENDED,
+                call,
+                "the backup was aborted, so its copy must not be used");
+    }
+
+    static int limit(Call call, Parameter<Integer> parameter, int usual) throws CommandFailed {
+        int value = Objects.requireNonNullElse(call.find(parameter), usual);
+        if (value < 1) {
+            throw new CommandFailed(
+                    Code.INVALID_ARGUMENT, parameter.option() + " must be at least 1");
+        }
+        return value;
+    }
+
+    private void await(BackupWords.State wanted, Call call, String failure) throws CommandFailed {
+        while (true) {
+            var state =
+                    BackupWords.State.valueOf(
+                            ask(
+                                            call,
+                                            failure,
+                                            BackupWords.STATE,
+                                            "" + call.get(BackupOperations.ID))
+                                    .strip());
+            if (state == wanted) {
+                return;
+            }
+            if (call.isAbandoned() || state == BackupWords.State.ENDED) {
+                throw new CommandFailed(Code.CANCELLED, failure)
+                        .because("the command was interrupted");
+            }
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+    }
+
+    private String ask(Call call, String failure, String... words) throws CommandFailed {
+        try {
+            return mirrors.services()
+                    .supervisor()
+                    .questions()
+                    .call(mirrors.home(call.module()).name(), words)
+                    .accepted(call);
+        } catch (IOException | CommandFailed e) {
+            throw new CommandFailed(Code.CONFLICT, failure).because(String.valueOf(e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package safekit.node.admin.backup;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.Operation;
+import safekit.api.Problem.Code;
+import safekit.core.base.DisplayState;
+import safekit.core.base.ModuleState;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.replication.ReplicatedDirectory;
+import safekit.core.config.module.replication.Rfs;
+import safekit.node.admin.configure.Services;
+import safekit.node.admin.link.NodeSession;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.supervision.ModuleStates;
+import safekit.node.home.ModuleHome;
+import safekit.node.local.Answer;
+import safekit.node.setup.KeptPair;
+
+/** What the backup commands need to know about a module and its nodes. */
+record Mirrors(Services services, Answer.Handler here) {
+    ModuleHome home(String module) throws IOException, CommandFailed {
+        return services.modules().requiredActive(module);
+    }
+
+    /** Symbolic links are resolved, because a backup program would store only the link. */
+    List<String> directories(String module) throws IOException, CommandFailed {
+        var directories = new ArrayList<String>();
+        for (ReplicatedDirectory each : replication(module).directories()) {
+            directories.add(Path.of(each.directory()).toRealPath().toString());
+        }
+        return directories;
+    }
+
+    Rfs replication(String module) throws IOException, CommandFailed {
+        ModuleConfig config = services.modules().active(home(module).name());
+        if (config == null || config.directories().isEmpty()) {
+            throw new CommandFailed(
+                    Code.UNSUPPORTED, module + " has no replicated directories to back up");
+        }
+        return config.replication();
+    }
+
+    DisplayState state(String module) throws IOException {
+        return new ModuleStates(services.supervisor()).of(module);
+    }
+
+    static boolean isSecondary(DisplayState state) {
+        return state.state() == ModuleState.SECOND && state.isReady();
+    }
+
+    void requireSecondary(String module) throws IOException, CommandFailed {
+        DisplayState state = state(module);
+        if (!isSecondary(state)) {
+            var refusal =
+                    new CommandFailed(
+                            Code.CONFLICT,
+                            "a backup runs on a secondary that is in sync, and %s is %s on %s"
+                                    .formatted(module, state, ownNode()));
+            throw state.state() == ModuleState.PRIM
+                    ? refusal.advise("run the command on " + peer(module))
+                    : refusal.advise("%s shows what is missing", "safekit status");
+        }
+    }
+
+    String ownNode() throws CommandFailed {
+        return services.cluster().required().ownNode();
+    }
+
+    String peer(String module) throws IOException, CommandFailed {
+        String own = ownNode();
+        return KeptPair.read(home(module)).nodes().stream()
+                .filter(node -> !node.equals(own))
+                .findFirst()
+                .orElseThrow(
+                        () ->
+                                new CommandFailed(
+                                        Code.CONFLICT,
+                                        "the other node of %s is not known".formatted(module)));
+    }
+
+    /** Runs an operation for the call's module on the other node, and returns its output. */
+    String askPeer(Operation<?> operation, Call call) throws IOException, CommandFailed {
+        var sessions =
+                new NodeSession.Opener(
+                        services.home(), services.cluster().required(), here, call.caller().user());
+        try (NodeSession session = sessions.open(peer(call.module()))) {
+            return session.call(
+                            call.request(operation.arguments().with(Common.MODULE, call.module())))
+                    .strip();
+        }
+    }
+}

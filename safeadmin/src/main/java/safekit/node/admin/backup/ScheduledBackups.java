@@ -1,0 +1,178 @@
+package safekit.node.admin.backup;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import safekit.api.CommandFailed;
+import safekit.api.Common;
+import safekit.api.Problem.Code;
+import safekit.api.backup.BackupList;
+import safekit.api.catalog.BackupOperations;
+import safekit.core.backup.BackupProgress;
+import safekit.core.base.DisplayState;
+import safekit.core.base.ModuleState;
+import safekit.core.local.LocalMessage.Request;
+import safekit.core.problem.Problem;
+import safekit.node.admin.link.NodeSession;
+import safekit.node.admin.operation.Call;
+import safekit.node.cluster.Cluster;
+import safekit.node.problem.ProblemBoard;
+
+/**
+ * Takes the backups that are due while this node is the secondary, and reports their problems while
+ * it runs the application. Thread-safe.
+ */
+final class ScheduledBackups implements ProblemBoard.Source {
+    private static final System.Logger LOG = System.getLogger(ScheduledBackups.class.getName());
+
+    /** Limits the attempts while their outcome cannot be stored. */
+    private static final long MIN_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final Mirrors mirrors;
+    private final BackupStore store;
+
+    /** Guarded by this. */
+    private final Set<String> running = new HashSet<>();
+
+    /** Used by the board's thread. */
+    private final Map<String, Long> launchedAt = new HashMap<>();
+
+    ScheduledBackups(Mirrors mirrors, BackupStore store) {
+        this.mirrors = mirrors;
+        this.store = store;
+    }
+
+    @Override
+    public List<Problem> find() throws IOException {
+        var problems = new ArrayList<Problem>();
+        Cluster cluster = mirrors.services().cluster().current();
+        for (String module : store.modules()) {
+            BackupStore.Settings settings = store.find(module);
+            if (settings == null || cluster == null) {
+                continue;
+            }
+            boolean idle = isIdle(module, cluster.ownNode());
+            BackupProgress progress = store.progress(module);
+            DisplayState state = mirrors.state(module);
+            ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
+            if (state.state().serves()) {
+                problems.addAll(
+                        progress.problems(
+                                module, settings.plan(), state.state() == ModuleState.ALONE, now));
+            } else if (idle
+                    && Mirrors.isSecondary(state)
+                    && progress.shouldBegin(settings.plan(), now)) {
+                launch(module);
+            }
+        }
+        return problems;
+    }
+
+    /** Also records the failure of an attempt that ended without a result. */
+    private synchronized boolean isIdle(String module, String ownNode) throws IOException {
+        if (running.contains(module)) {
+            return false;
+        }
+        BackupProgress progress = store.progress(module);
+        if (progress.running() && progress.node().equals(ownNode)) {
+            store.record(
+                    module,
+                    progress.ended(seconds(), "It was interrupted by a restart or a full disk"));
+        }
+        return true;
+    }
+
+    /** As a job, so that it appears in the command log and can be cancelled. */
+    private void launch(String module) {
+        Long last = launchedAt.get(module);
+        if (last != null && System.nanoTime() - last < MIN_INTERVAL_NANOS) {
+            return;
+        }
+        launchedAt.put(module, System.nanoTime());
+        List<String> words =
+                BackupOperations.NOW
+                        .arguments()
+                        .with(Common.MODULE, module)
+                        .with(Common.USER, "safekit:schedule")
+                        .words();
+        Thread.ofPlatform()
+                .daemon()
+                .name("backup of " + module)
+                .start(
+                        () -> {
+                            try (NodeSession session = NodeSession.here(mirrors.here(), "root")) {
+                                String _ =
+                                        session.call(
+                                                Request.of("root", words.toArray(String[]::new)));
+                            } catch (IOException | CommandFailed e) {
+                                LOG.log(
+                                        System.Logger.Level.WARNING,
+                                        "backup of {0}: {1}",
+                                        module,
+                                        e.getMessage());
+                            }
+                        });
+    }
+
+    void now(Call call) throws IOException, CommandFailed {
+        String module = mirrors.home(call.module()).name();
+        BackupStore.Settings settings = store.required(module);
+        if (mirrors.state(module).state() == ModuleState.PRIM) {
+            call.step("The backup runs on the secondary, " + mirrors.peer(module));
+            call.step(mirrors.askPeer(BackupOperations.NOW, call));
+            return;
+        }
+        mirrors.requireSecondary(module);
+        synchronized (this) {
+            if (!running.add(module)) {
+                throw new CommandFailed(
+                        Code.BUSY, "a backup of %s is already running".formatted(module));
+            }
+        }
+        try {
+            backUp(module, settings, call);
+        } finally {
+            synchronized (this) {
+                running.remove(module);
+            }
+        }
+    }
+
+    private void backUp(String module, BackupStore.Settings settings, Call call)
+            throws IOException, CommandFailed {
+        BackupProgress progress = store.progress(module).begun(mirrors.ownNode(), seconds());
+        store.record(module, progress);
+        try {
+            var restic = new Restic(mirrors.home(module), settings, call);
+            BackupList.Backup backup = restic.backUp(progress.node(), mirrors.directories(module));
+            progress = progress.stored();
+            store.record(module, progress);
+            call.step(
+                    "Backup %s of %s is in %s"
+                            .formatted(backup.id(), module, settings.plan().repository()));
+            restic.applyRetention();
+        } catch (IOException | CommandFailed e) {
+            store.record(
+                    module,
+                    progress.ended(
+                            seconds(),
+                            e instanceof CommandFailed failed ? failed.sentence() : e.toString()));
+            throw e;
+        }
+        store.record(module, progress.ended(seconds(), ""));
+        Map<String, String> _ =
+                store.entries().exchangeWithAll(); // A node that misses it catches up.
+    }
+
+    private static long seconds() {
+        return Instant.now().getEpochSecond();
+    }
+}
