@@ -31,12 +31,15 @@ function Toast({ job }: { job: Announcement }) {
   const state = error
     ? 'UNKNOWN'
     : (data?.job.state ?? (job.id === undefined ? 'SUCCEEDED' : 'RUNNING'));
+  const warnings = data?.steps.filter((step) => job.showsWarnings && step.warning) ?? [];
+  const stays = warnings.length > 0;
   useEffect(() => {
     if (state !== 'SUCCEEDED') return;
     forget(job);
+    if (stays) return;
     const timer = setTimeout(() => dismiss(job), SUCCESS_SHOWN_MS);
     return () => clearTimeout(timer);
-  }, [state, job]);
+  }, [state, job, stays]);
   const variants = {
     RUNNING: 'info',
     SUCCEEDED: 'success',
@@ -61,6 +64,11 @@ function Toast({ job }: { job: Announcement }) {
       {data && state === 'RUNNING' && (
         <JobProgress job={{ ...data, steps: data.steps.slice(-1) }} />
       )}
+      {warnings.map(({ text }) => (
+        <p key={text} lang="en">
+          {text}
+        </p>
+      ))}
       {data && state === 'FAILED' && <Failure job={job} report={data} />}
     </Alert>
   );

@@ -6,6 +6,8 @@ export interface Announcement {
   /** The job. A switch has none: it is set at once. */
   id?: number;
   title: string;
+  /** A success with warnings lists them, and stays until it is dismissed. */
+  showsWarnings?: boolean;
 }
 
 const KEY = 'safekit.jobs';

@@ -25,7 +25,8 @@ const NODE_PAGES: Record<string, 'logs' | 'resources'> = {
   waitstate: 'logs',
   state: 'resources',
 };
-const MODULE_PAGES: Record<string, 'timeline' | 'health' | 'drill' | 'quarantine'> = {
+const MODULE_PAGES: Record<string, 'timeline' | 'health' | 'drill' | 'backups' | 'quarantine'> = {
+  'backup now': 'backups',
   drill: 'drill',
   'drill report': 'drill',
   why: 'timeline',
@@ -80,6 +81,7 @@ function actionsFor(step: Schema<'Remedy'>, self: string, view?: ModuleView): Of
   // A button must do exactly what the command does.
   if (!kind || Object.keys(unknown).length > 0) return undefined;
   if ((kind === 'addArbiter') !== (arbiter !== undefined)) return undefined;
+  if (arbiter?.startsWith('s3:')) return undefined; // The command prompts for a key.
   if (ON_CONNECTED_NODE.includes(kind) ? node !== self : nodes !== undefined) return undefined;
   const on = (name: string) => ({
     action: { kind, module, node: name, values: { id, nodes, arbiter } },

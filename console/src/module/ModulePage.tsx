@@ -23,6 +23,7 @@ const HELP: Record<Tab, string> = {
   timeline: 'states',
   health: 'healthcheck',
   drill: 'drill',
+  backups: 'backups',
   quarantine: 'replication#split-brain',
   whatif: 'failover-rules#simulating-a-failure',
 };
@@ -102,7 +103,10 @@ function TabLinks({ module, mode, node, current }: TabContext & { current: Tab }
   const { t } = useTranslation('module');
   const hasData = mode === 'mirror';
   const tabs = TABS.filter(
-    (tab) => hasData || tab === current || !['replication', 'drill', 'quarantine'].includes(tab),
+    (tab) =>
+      hasData ||
+      tab === current ||
+      !['replication', 'drill', 'backups', 'quarantine'].includes(tab),
   );
   return (
     <nav aria-label={t('tabs.label')} className="sk-module-tabs">

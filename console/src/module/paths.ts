@@ -1,7 +1,14 @@
 import { modulePath } from '../actions/offers';
 
 export const NODE_TABS = ['logs', 'resources', 'replication', 'information'] as const;
-export const MODULE_TABS = ['timeline', 'health', 'drill', 'quarantine', 'whatif'] as const;
+export const MODULE_TABS = [
+  'timeline',
+  'health',
+  'drill',
+  'backups',
+  'quarantine',
+  'whatif',
+] as const;
 
 export type Tab = (typeof NODE_TABS)[number] | (typeof MODULE_TABS)[number];
 

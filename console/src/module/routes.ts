@@ -32,6 +32,10 @@ export const moduleRoute: RouteObject = {
     },
     { path: 'health', lazy: { Component: async () => (await import('./HealthTab')).HealthTab } },
     {
+      path: 'backups',
+      lazy: { Component: async () => (await import('../bucket/BackupsTab')).BackupsTab },
+    },
+    {
       path: 'drill',
       lazy: { Component: async () => (await import('../drill/DrillTab')).DrillTab },
     },

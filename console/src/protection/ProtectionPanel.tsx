@@ -76,6 +76,7 @@ function Choices({ module, text, onChange }: Props & { module: string }) {
   const id = useId();
   const { node: self = '', nodes = [], modules = [] } = useQuery(layoutQuery).data ?? {};
   const { arbiter, arbiterNode, fencing, devices } = readProtection(text);
+  const bucket = attributeOf(arbiter, 'bucket');
   const others = nodes.filter((node) => node !== self);
   const known = others.filter((node) =>
     modules.some((each) => each.module === module && each.nodes.includes(node)),
@@ -95,6 +96,7 @@ function Choices({ module, text, onChange }: Props & { module: string }) {
   return (
     <div className="sk-form-rows" role="radiogroup" aria-label={t('title')}>
       {choice(t('none'), !arbiter && !fencing, () => withProtection(text))}
+      {bucket && choice(t('arbiter', { node: bucket }), true, () => text)}
       {arbiters.map((node) =>
         choice(t('arbiter', { node }), node === arbiterNode, () => withArbiter(text, node)),
       )}
@@ -106,7 +108,7 @@ function Choices({ module, text, onChange }: Props & { module: string }) {
           () => withFencing(text, pair),
         );
       })}
-      {arbiters.length === 0 && <p className="sk-subtle">{t('noThirdNode')}</p>}
+      {arbiters.length === 0 && !bucket && <p className="sk-subtle">{t('noThirdNode')}</p>}
     </div>
   );
 }

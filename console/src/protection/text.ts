@@ -37,7 +37,7 @@ export function withProtection(text: string, added?: NewElement): string {
 
 export function withArbiter(text: string, node: string): string {
   const { arbiter } = readProtection(text);
-  return arbiter
+  return arbiter && attributeOf(arbiter, 'bucket') === undefined
     ? setAttribute(text, arbiter, 'node', node)
     : withProtection(text, { name: 'arbiter', attributes: { node } });
 }

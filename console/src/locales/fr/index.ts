@@ -7,6 +7,7 @@ import cluster from './cluster.json';
 import modules from './modules.json';
 import wizard from './wizard.json';
 import drill from './drill.json';
+import bucket from './bucket.json';
 import form from './form.json';
 import protection from './protection.json';
 import access from './access.json';
@@ -20,6 +21,7 @@ export default {
   actions,
   module,
   drill,
+  bucket,
   cluster,
   modules,
   wizard,
