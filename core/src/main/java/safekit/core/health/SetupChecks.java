@@ -10,7 +10,6 @@ import safekit.core.config.module.application.Errd;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.module.replication.Paths;
 import safekit.core.config.module.service.Mode;
-import safekit.core.drill.DrillPlan;
 import safekit.core.drill.DrillRecord;
 import safekit.core.problem.Fix;
 import safekit.core.problem.Problem;
@@ -83,9 +82,7 @@ public final class SetupChecks {
         }
         return risk(
                 pass == null ? ProblemCode.DRILL_MISSING : ProblemCode.DRILL_OUTDATED,
-                "safekit drill -m "
-                        + module
-                        + (DrillPlan.checkedPort(config, "").isPresent() ? "" : " --port PORT"));
+                "safekit drill -m " + module);
     }
 
     private static List<Fact> risk(ProblemCode code, String command) {
