@@ -101,7 +101,7 @@ class ApplicationsTest extends OnTwoNodes {
             mariadb.begin();
             new PowerOffs(pair, module, mariadb).rounds(ROUNDS, List.of(Victims.PRIMARY));
         }
-        pair.primary().order("swap");
+        pair.primary().order("swap").becomes("SECOND Ready");
         pair.converges();
         pair.becomesEqual();
     }
