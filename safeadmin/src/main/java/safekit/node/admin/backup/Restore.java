@@ -33,6 +33,7 @@ import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.disk.DurableFile;
 import safekit.node.disk.FileTree;
+import safekit.node.home.ModuleHome;
 
 /**
  * Restores a backup into a directory, into its module, or into a scratch directory for a drill.
@@ -237,7 +238,10 @@ final class Restore {
     private void replace(Path work, Path kept, Call call) throws IOException, CommandFailed {
         try {
             script("replace", work, call);
-            Files.delete(mirrors.home(call.module()).restoring());
+            ModuleHome module = mirrors.home(call.module());
+            Files.delete(module.restoring());
+            // If a crash brought the mark back, the next restore would not keep the current data.
+            DurableFile.syncDirectory(module.userVar());
         } catch (CommandFailed halfDone) {
             throw halfDone.advise(
                     "the files are incomplete, so repeat the restore. The previous data is in "
