@@ -47,7 +47,12 @@ public final class ArbiterClient implements AutoCloseable {
         this.answers = answers;
         this.unreachable = unreachable;
         for (Transport transport : transports) {
-            paths.add(new ArbiterPath(transport, attempt(timeout), this::answered, this::failed));
+            paths.add(
+                    new ArbiterPath(
+                            transport,
+                            attempt(timeout).dividedBy(2),
+                            this::answered,
+                            this::failed));
         }
         paths.forEach(ArbiterPath::start);
     }

@@ -13,7 +13,7 @@ import safekit.core.protection.LockRequest;
 /** A thread that sends the newest request over one transport until it is answered. */
 final class ArbiterPath {
     private final Transport transport;
-    private final Duration attempt;
+    private final Duration retryInterval;
     private final Consumer<LockAnswer> answers;
     private final BiConsumer<ArbiterPath, String> failures;
     private final Thread thread = Thread.ofPlatform().name("arbiter").daemon().unstarted(this::run);
@@ -24,15 +24,15 @@ final class ArbiterPath {
     private volatile boolean closed;
 
     /**
-     * @param attempt twice the time from the start of a failed exchange to the next one
+     * @param retryInterval the time from the start of a failed exchange to the next one
      */
     ArbiterPath(
             Transport transport,
-            Duration attempt,
+            Duration retryInterval,
             Consumer<LockAnswer> answers,
             BiConsumer<ArbiterPath, String> failures) {
         this.transport = transport;
-        this.attempt = attempt;
+        this.retryInterval = retryInterval;
         this.answers = answers;
         this.failures = failures;
     }
@@ -62,7 +62,7 @@ final class ArbiterPath {
     }
 
     private void exchange(LockRequest request) {
-        long retryAt = System.nanoTime() + attempt.toNanos() / 2;
+        long retryAt = System.nanoTime() + retryInterval.toNanos();
         try {
             LockAnswer answer = transport.exchange(request);
             pending.compareAndSet(request, null);
