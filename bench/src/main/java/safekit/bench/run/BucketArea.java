@@ -141,6 +141,7 @@ final class BucketArea implements Area {
                 .network()
                 .exec(
                         deadline,
-                        (command + " -U postgres -h " + pair.virtualAddress()).split(" ", -1));
+                        (command + " -U postgres -h " + pair.virtualAddress() + " postgres")
+                                .split(" ", -1));
     }
 }
