@@ -10,6 +10,7 @@ import safekit.core.config.module.application.Errd;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.module.replication.Paths;
 import safekit.core.config.module.service.Mode;
+import safekit.core.drill.DrillPlan;
 import safekit.core.drill.DrillRecord;
 import safekit.core.problem.Fix;
 import safekit.core.problem.Problem;
@@ -80,9 +81,22 @@ public final class SetupChecks {
         if (pass != null && pass.signature().equals(signature)) {
             return List.of();
         }
-        return risk(
+        return drillDue(
                 pass == null ? ProblemCode.DRILL_MISSING : ProblemCode.DRILL_OUTDATED,
-                "safekit drill -m " + module);
+                module,
+                config);
+    }
+
+    /** A drill needs an option unless the configuration says where the application answers. */
+    private static List<Fact> drillDue(ProblemCode code, String module, ModuleConfig config) {
+        String drill = "safekit drill -m " + module;
+        boolean hasAddress = !config.virtualAddresses().isEmpty();
+        if (hasAddress && DrillPlan.checkedPort(config, "").isPresent()) {
+            return risk(code, drill);
+        }
+        Fix now = Fix.run(drill + (hasAddress ? " --port PORT" : " --probe COMMAND"));
+        Fix later = Fix.run(drill).when("when.tcpChecker");
+        return List.of(new Fact.Risk(code.problem().fixedBy(now, later)));
     }
 
     private static List<Fact> risk(ProblemCode code, String command) {

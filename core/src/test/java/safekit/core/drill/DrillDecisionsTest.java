@@ -118,6 +118,27 @@ class DrillDecisionsTest {
     }
 
     @Test
+    void the_recommended_drill_has_the_options_that_the_configuration_requires() {
+        String vip =
+                "<vip><interface_list><interface><real_interface><virtual_addr addr='192.0.2.9' where='one_side_alias'/></real_interface></interface></interface_list></vip>";
+        String checker =
+                "<check><tcp ident='db' when='prim'><to addr='192.0.2.9' port='5432'/></tcp></check>";
+
+        assertThat(recommendedDrill(vip + checker)).isEqualTo("safekit drill -m db");
+        assertThat(recommendedDrill(vip)).isEqualTo("safekit drill -m db --port PORT");
+        assertThat(recommendedDrill(checker)).isEqualTo("safekit drill -m db --probe COMMAND");
+    }
+
+    private static String recommendedDrill(String elements) {
+        String xml =
+                "<safe><service mode='mirror'><heart><heartbeat name='default'/></heart>%s</service></safe>"
+                        .formatted(elements);
+        ModuleConfig config = ModuleReader.readActive("userconfig.xml", xml).usable();
+        var risk = (Fact.Risk) SetupChecks.ofDrills("db", config, null, "").getFirst();
+        return risk.problem().remedies().getFirst().command();
+    }
+
+    @Test
     void the_plan_neither_reboots_a_node_nor_kills_a_service_of_the_machine() {
         assertThat(DrillPlan.killable(config(""), List.of("db")).map(MonitoredProcess::name))
                 .contains("db");
