@@ -19,6 +19,14 @@ import safekit.core.problem.ProblemCode;
 
 /** Reports that the last known state of a module may no longer be true, and how old it is. */
 public final class StaleState {
+    /** Shown for a running process until it has reported its condition. */
+    public static final Condition UNREPORTED =
+            Condition.running(
+                    new DisplayState(ModuleState.WAIT, Substate.Transient),
+                    Condition.Copy.NONE,
+                    -1,
+                    "");
+
     /** The {@link Condition#rule} of a module whose killed process has not exited yet. */
     static final String KILLED = "process_killed";
 
@@ -78,7 +86,7 @@ public final class StaleState {
     /**
      * The problem of a module process that does not answer safeadmin.
      *
-     * @param last what the process reported last
+     * @param last what the process reported last, or {@link #UNREPORTED}
      * @param killed whether safeadmin has killed it for that
      */
     public static Problem ofProcess(

@@ -123,12 +123,13 @@ public final class ClusterSight {
         return outdated(module, silent.getOrDefault(module, justNow));
     }
 
-    /** The last report of a silent process and its age; empty when it has not reported yet. */
+    /** The last report of a silent process, or a placeholder, and how long it has been silent. */
     private String outdated(String module, Silence silence) {
         String report = conditions.getOrDefault(module, "");
         Condition last = Condition.parse(report.lines().findFirst().orElse(""));
         if (last == null) {
-            return "";
+            last = StaleState.UNREPORTED;
+            report = last.print();
         }
         Duration age = Duration.ofNanos(System.nanoTime() - silence.sinceNanos());
         return (silence.killed() ? StaleState.killed(last).print() : report)

@@ -8,13 +8,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiConsumer;
-import safekit.core.base.DisplayState;
-import safekit.core.base.ModuleState;
-import safekit.core.base.Substate;
 import safekit.core.generation.Tuple;
 import safekit.core.problem.Problem;
 import safekit.core.problem.ProblemCodec;
 import safekit.core.status.Condition;
+import safekit.core.status.StaleState;
 import safekit.core.why.Ending;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.supervision.ClusterSight;
@@ -34,12 +32,6 @@ import safekit.node.store.TupleFile;
  */
 public final class ModuleConditions {
     private static final System.Logger LOG = System.getLogger(ModuleConditions.class.getName());
-    private static final Condition BEGINS =
-            Condition.running(
-                    new DisplayState(ModuleState.WAIT, Substate.Transient),
-                    Condition.Copy.NONE,
-                    -1,
-                    "");
 
     private final Home home;
     private final Modules modules;
@@ -141,7 +133,7 @@ public final class ModuleConditions {
         if (sight.runs(module)) {
             stopped.remove(module);
             Condition said = Condition.parse(words.lines().findFirst().orElse(""));
-            return said == null ? BEGINS : said;
+            return said == null ? StaleState.UNREPORTED : said;
         }
         String refusal = sight.startRefusal(module);
         if (refusal != null) {
