@@ -90,6 +90,20 @@ class AfterCrashTest extends OnTwoNodes {
     }
 
     @Test
+    void a_new_safeadmin_does_not_mistake_a_hung_module_for_one_that_is_starting() {
+        pair.paired();
+        long hung = node1.moduleProcess();
+        node1.killDaemon();
+        node1.host().hang(hung);
+        node1.boot();
+        Await.until("it is killed", CLEANED, () -> !node1.host().processes().containsKey(hung));
+        node1.becomes("SECOND Ready");
+        node1.logged("the process of the module did not answer for <time> ms and was killed");
+        assertThat(hasAddress()).isFalse();
+        assertThat(pair.differences()).isEmpty();
+    }
+
+    @Test
     void a_module_that_is_stopped_while_it_is_cleaned_up_does_not_come_back() {
         pair.paired();
         var before = Traces.of(node1.host());

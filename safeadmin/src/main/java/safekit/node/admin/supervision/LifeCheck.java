@@ -15,14 +15,15 @@ import safekit.node.local.LocalConnection;
  * Asks a module process again and again whether it lives, and has it killed when it has not
  * answered for too long. With each question it tells the process what is known of the cluster, and
  * it asks at once when that changes. A new process is waited for as long as its start makes
- * progress, and may go without progress ten times as long.
+ * progress, and may go without progress ten times as long. An adopted process that accepts
+ * connections does not count as new.
  */
 final class LifeCheck implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(LifeCheck.class.getName());
     private static final int ASKED_PER_PATIENCE = 5;
     private static final long LOOK_NANOS = 50_000_000;
 
-    /** A process that has not answered yet may go without progress so many times longer. */
+    /** A process that is starting may go without progress so many times longer. */
     private static final int TO_BEGIN = 10;
 
     private final String name;
@@ -54,6 +55,9 @@ final class LifeCheck implements AutoCloseable {
          * @param timeout that of its heartbeats
          */
         void isSilent(long millis, Duration timeout);
+
+        /** Whether an earlier safeadmin started the process. */
+        boolean isAdopted();
 
         /** Whether the start of the process has made progress since the last call. */
         boolean startAdvanced();
@@ -89,7 +93,10 @@ final class LifeCheck implements AutoCloseable {
         while (!closed) {
             if (Files.exists(socket)) {
                 try (LocalConnection connection = LocalConnection.to(socket)) {
-                    listens = true;
+                    if (!listens) {
+                        answeredAt = System.nanoTime();
+                        listens = true;
+                    }
                     askOn(connection);
                 } catch (IOException e) {
                     LOG.log(System.Logger.Level.DEBUG, "pulse of {0}: {1}", name, e.getMessage());
@@ -137,14 +144,14 @@ final class LifeCheck implements AutoCloseable {
             } else if (silent > most && !closed) {
                 kill(now - silent, TimeUnit.NANOSECONDS.toMillis(silent));
                 return;
-            } else if (answered && silent > interval() + PulseRequests.TIMEOUT.toNanos()) {
+            } else if (listens && silent > interval() + PulseRequests.TIMEOUT.toNanos()) {
                 reportSilence(now - silent, false);
             }
         }
     }
 
     private void kill(long since, long millis) {
-        boolean starting = !answered;
+        boolean starting = isStarting();
         if (starting) {
             watcher.startHangs(millis);
         } else {
@@ -168,7 +175,11 @@ final class LifeCheck implements AutoCloseable {
     }
 
     private long mostSilentNanos() {
-        return answered ? patience.toNanos() : TO_BEGIN * patience.toNanos();
+        return isStarting() ? TO_BEGIN * patience.toNanos() : patience.toNanos();
+    }
+
+    private boolean isStarting() {
+        return watcher.isAdopted() ? !listens : !answered;
     }
 
     private void pause() {

@@ -260,6 +260,11 @@ public final class SupervisedProcess {
         return forced;
     }
 
+    /** Whether an earlier safeadmin started the process. */
+    boolean isAdopted() {
+        return child == null;
+    }
+
     /** Whether the start has made progress since the last call. For one thread only. */
     boolean startAdvanced() {
         return progress != null && progress.advanced();

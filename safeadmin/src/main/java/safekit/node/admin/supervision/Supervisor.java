@@ -343,6 +343,11 @@ public final class Supervisor implements AutoCloseable {
                     }
 
                     @Override
+                    public boolean isAdopted() {
+                        return process.isAdopted();
+                    }
+
+                    @Override
                     public boolean startAdvanced() {
                         return process.startAdvanced();
                     }
