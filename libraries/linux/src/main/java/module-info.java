@@ -13,6 +13,7 @@ module safekit.linux {
 
     exports safekit.linux.client;
     exports safekit.linux.clock;
+    exports safekit.linux.concurrent;
     exports safekit.linux.file;
     exports safekit.linux.fuse;
     exports safekit.linux.mount;

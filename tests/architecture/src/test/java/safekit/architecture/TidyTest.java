@@ -51,6 +51,7 @@ class TidyTest {
     private static final Map<String, String> ALLOWED =
             Map.of(
                     "RunningScript.java", "nothing tells the end of a process group",
+                    "Poll.java", "the one place that sleeps",
                     "Client.java", "it prints a dot per second while it waits",
                     "Application.java", "the benchmark measures a rate over a fixed time",
                     "StoreTrial.java", "it keeps to a store's rate limit and staggers its writes",

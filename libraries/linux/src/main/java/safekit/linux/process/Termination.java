@@ -2,8 +2,8 @@ package safekit.linux.process;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import safekit.linux.concurrent.Poll;
 
 /** Ends a command that has no process group of its own. */
 public final class Termination {
@@ -19,10 +19,7 @@ public final class Termination {
         List<ProcessHandle> all =
                 ProcessHandle.of(pid).stream().flatMap(Termination::tree).toList();
         all.forEach(ProcessHandle::destroy);
-        long deadline = System.nanoTime() + grace.toNanos();
-        while (all.stream().anyMatch(ProcessHandle::isAlive) && System.nanoTime() - deadline < 0) {
-            LockSupport.parkNanos(POLL.toNanos());
-        }
+        Poll.until(grace, POLL, () -> all.stream().noneMatch(ProcessHandle::isAlive));
         all.stream()
                 .filter(ProcessHandle::isAlive)
                 .flatMap(Termination::tree)

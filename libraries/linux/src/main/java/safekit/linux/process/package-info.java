@@ -7,6 +7,7 @@
  * of ours: a daemon that a start script leaves behind must not get SIGPIPE when we die.
  *
  * <ul>
+ *   <li>{@link safekit.linux.process.Program}: runs any other program and collects its output.
  *   <li>{@link safekit.linux.process.Script}, {@link safekit.linux.process.ScriptOutput}: what to
  *       run.
  *   <li>{@link safekit.linux.process.ScriptRunner}, {@link safekit.linux.process.RunningScript}:

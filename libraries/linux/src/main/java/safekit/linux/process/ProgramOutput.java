@@ -1,0 +1,95 @@
+package safekit.linux.process;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Arrays;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Threads;
+
+/**
+ * One output of a {@link Program}. It is read to its end, so the program never blocks on it, but
+ * only its beginning up to a limit and its last 64 KiB are kept.
+ */
+public final class ProgramOutput {
+    private static final int TAIL_BYTES = 64 << 10;
+
+    private final ByteArrayOutputStream head = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream tail = new ByteArrayOutputStream();
+    private final CountDownLatch ended = new CountDownLatch(1);
+    private volatile @Nullable IOException failure;
+    private long length;
+
+    private ProgramOutput() {}
+
+    static ProgramOutput read(InputStream stream, int limit) {
+        var output = new ProgramOutput();
+        Threads.start("program output", () -> output.drain(stream, limit));
+        return output;
+    }
+
+    /** The output, up to the limit. */
+    public synchronized byte[] bytes() {
+        return head.toByteArray();
+    }
+
+    /** The output, up to the limit. */
+    public synchronized String text() {
+        return head.toString(UTF_8);
+    }
+
+    /** Whether the output was longer than the limit. */
+    public synchronized boolean isTruncated() {
+        return length > head.size();
+    }
+
+    /** The end of the output, where a program says why it has failed. */
+    public synchronized String tail() {
+        return new String(lastBytes(), UTF_8);
+    }
+
+    /** After the deadline, the output is what has arrived so far. */
+    void awaitEnd(Deadline deadline) throws IOException {
+        Interrupts.orFail(
+                "a program's output",
+                () -> ended.await(deadline.remainingNanos(), TimeUnit.NANOSECONDS));
+        if (failure != null) {
+            throw new IOException("a program's output cannot be read: " + failure, failure);
+        }
+    }
+
+    private void drain(InputStream stream, int limit) {
+        byte[] buffer = new byte[8192];
+        try (stream) {
+            for (int count = stream.read(buffer); count >= 0; count = stream.read(buffer)) {
+                append(buffer, count, limit);
+            }
+        } catch (IOException e) {
+            failure = e;
+        } finally {
+            ended.countDown();
+        }
+    }
+
+    private synchronized void append(byte[] buffer, int count, int limit) {
+        length += count;
+        head.write(buffer, 0, Math.min(count, limit - head.size()));
+        tail.write(buffer, 0, count);
+        if (tail.size() > 2 * TAIL_BYTES) {
+            byte[] kept = lastBytes();
+            tail.reset();
+            tail.writeBytes(kept);
+        }
+    }
+
+    private byte[] lastBytes() {
+        byte[] all = tail.toByteArray();
+        return Arrays.copyOfRange(all, Math.max(0, all.length - TAIL_BYTES), all.length);
+    }
+}
