@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import safekit.node.disk.FileTree;
+import safekit.linux.file.FileTree;
 
 /**
  * Replays the corpus without Jazzer. An input whose name begins with "valid-" must be accepted,

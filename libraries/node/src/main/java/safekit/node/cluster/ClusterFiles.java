@@ -19,8 +19,8 @@ import safekit.core.config.Parsed;
 import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.cluster.ClusterReader;
 import safekit.core.config.xml.XmlBytes;
-import safekit.node.disk.DurableFile;
-import safekit.node.disk.FileTree;
+import safekit.linux.file.DurableFile;
+import safekit.linux.file.FileTree;
 import safekit.node.socket.HostNames;
 
 /**

@@ -9,6 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.function.Supplier;
 import safekit.linux.file.CopyOnWrite;
+import safekit.linux.file.DurableFile;
 import safekit.linux.file.SpaceReserve;
 
 /**

@@ -1,5 +1,2 @@
-/**
- * Writes files that must survive a power failure ({@link safekit.node.disk.DurableFile}), and
- * copies and deletes whole directories ({@link safekit.node.disk.FileTree}).
- */
+/** Small files with a special role: counters, locks, secrets, and records that are overwritten. */
 package safekit.node.disk;

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import safekit.node.disk.DurableFile;
+import safekit.linux.file.DurableFile;
 
 /** A file that contains the value of one parameter of a fence agent. */
 public final class SecretFile {

@@ -8,7 +8,7 @@ import java.util.HexFormat;
 import java.util.function.Consumer;
 import safekit.core.protocol.bytes.Bytes;
 import safekit.core.protocol.wire.RivalKey;
-import safekit.node.disk.DurableFile;
+import safekit.linux.file.DurableFile;
 
 /**
  * The {@link RivalKey} of a mirror module, kept in {@code SAFEUSERVAR/rival.key}. It changes only

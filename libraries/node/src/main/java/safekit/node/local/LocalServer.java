@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import safekit.linux.file.FileTree;
 import safekit.linux.file.SpaceReserve;
-import safekit.node.disk.FileTree;
 
 /**
  * Answers requests on a Unix socket. Each connection has its own thread, which answers its requests

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCodec;
-import safekit.node.disk.DurableFile;
+import safekit.linux.file.DurableFile;
 import safekit.node.home.ModuleHome;
 
 /** Problems that outlast a process, one on each line. Without problems there is no file. */

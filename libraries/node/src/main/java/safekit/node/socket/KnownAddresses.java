@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import safekit.node.disk.DurableFile;
+import safekit.linux.file.DurableFile;
 
 /**
  * Resolves host names, and falls back on their last known addresses when that fails. Each name has

@@ -19,7 +19,7 @@ import org.sqlite.SQLiteErrorCode;
 import safekit.core.diagnostics.problem.Fix;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
-import safekit.node.disk.FileTree;
+import safekit.linux.file.FileTree;
 
 /**
  * An SQLite file, written by one thread. A change is lost when the queue is full or the database

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import safekit.node.disk.DurableFile;
+import safekit.linux.file.DurableFile;
 import safekit.node.home.ModuleHome;
 
 /**

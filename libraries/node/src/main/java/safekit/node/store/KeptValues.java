@@ -7,7 +7,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
-import safekit.node.disk.DurableFile;
+import safekit.linux.file.DurableFile;
 
 /**
  * A small file of values that survive restarts, one {@code name=value} per line: for example the

@@ -16,7 +16,7 @@ import safekit.core.diagnostics.message.Level;
 import safekit.core.diagnostics.message.LogLine;
 import safekit.core.diagnostics.message.Message;
 import safekit.core.diagnostics.problem.Problem;
-import safekit.node.disk.FileTree;
+import safekit.linux.file.FileTree;
 import safekit.node.systemd.SystemJournal;
 
 /** The log of one module. Thread-safe; writing returns at once. */

@@ -13,7 +13,7 @@ import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 import org.sqlite.SQLiteOpenMode;
 import safekit.linux.file.CopyOnWrite;
-import safekit.node.disk.FileTree;
+import safekit.linux.file.FileTree;
 import safekit.node.disk.PrivateFile;
 
 /** Opens SQLite files so that a full disk causes errors, and never a crash. */

@@ -3,8 +3,8 @@ package safekit.node.store;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import safekit.linux.file.FileTree;
 import safekit.linux.file.SpaceReserve;
-import safekit.node.disk.FileTree;
 
 /**
  * Tells SQLite where its native code is. An installation has it beside its jars. Elsewhere SQLite

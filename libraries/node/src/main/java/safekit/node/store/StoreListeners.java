@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
-import safekit.node.disk.FileTree;
+import safekit.linux.file.FileTree;
 
 /**
  * The {@link StoreListener}s of this process. They are registered for a directory rather than

@@ -18,9 +18,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import safekit.core.diagnostics.message.Message;
 import safekit.core.ha.generation.GenerationRecord;
 import safekit.core.ha.generation.GenerationSlots;
+import safekit.linux.file.DurableFile;
+import safekit.linux.file.FileTree;
 import safekit.linux.file.SpaceReserve;
-import safekit.node.disk.DurableFile;
-import safekit.node.disk.FileTree;
 import safekit.node.disk.ProcessLock;
 import safekit.node.local.LocalServer;
 

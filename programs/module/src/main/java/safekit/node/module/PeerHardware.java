@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import safekit.core.protocol.wire.ResourcesCodec;
+import safekit.linux.file.DurableFile;
 import safekit.linux.net.Interfaces;
 import safekit.linux.net.MacAddress;
-import safekit.node.disk.DurableFile;
 import safekit.node.home.ModuleHome;
 
 /**

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import safekit.node.disk.FileTree;
+import safekit.linux.file.FileTree;
 import safekit.node.home.ModuleHome;
 
 /** What the command log, the configuration history and the output of {@code -E} record. */

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.core.diagnostics.message.Message;
-import safekit.node.disk.FileTree;
+import safekit.linux.file.FileTree;
 import safekit.node.home.ModuleHome;
 import safekit.node.store.ModuleLog;
 

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import safekit.api.web.Envelope;
 import safekit.core.protocol.local.LocalMessage.Output;
+import safekit.linux.file.FileTree;
 import safekit.node.admin.web.gateway.WebClient;
-import safekit.node.disk.FileTree;
 import safekit.node.local.LocalConnection;
 
 /** Requests of network clients to a whole safeadmin. */

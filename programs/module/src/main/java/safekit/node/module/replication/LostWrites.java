@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.replication.volume.ImageProblems;
-import safekit.node.disk.DurableFile;
+import safekit.linux.file.DurableFile;
 import safekit.node.home.ModuleHome;
 import safekit.node.store.Dates;
 

@@ -17,6 +17,7 @@ import safekit.api.catalog.ArbiterOperations;
 import safekit.core.base.BucketUrl;
 import safekit.core.diagnostics.notification.SharedTargets;
 import safekit.core.protocol.local.Refusal;
+import safekit.linux.file.DurableFile;
 import safekit.node.admin.link.NodeSession;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
@@ -24,7 +25,6 @@ import safekit.node.admin.web.account.SharedEntries;
 import safekit.node.bucket.Bucket;
 import safekit.node.bucket.BucketAccess;
 import safekit.node.bucket.LockLocation;
-import safekit.node.disk.DurableFile;
 import safekit.node.home.Home;
 import safekit.node.problem.ProblemBoard;
 

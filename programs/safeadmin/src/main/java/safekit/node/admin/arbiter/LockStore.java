@@ -28,10 +28,10 @@ import safekit.core.ha.protection.ArbiterLock;
 import safekit.core.ha.protection.LockAnswer;
 import safekit.core.ha.protection.LockRequest;
 import safekit.core.ha.protection.StoredLock;
+import safekit.linux.file.DurableFile;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.disk.DurableFile;
 import safekit.node.disk.InPlaceFile;
 import safekit.node.problem.ProblemBoard;
 

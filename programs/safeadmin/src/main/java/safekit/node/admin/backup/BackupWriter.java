@@ -13,8 +13,8 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.core.replication.backup.BackupPlan;
 import safekit.core.replication.backup.DataSize;
+import safekit.linux.file.FileTree;
 import safekit.node.admin.install.History;
-import safekit.node.disk.FileTree;
 import safekit.node.home.ModuleHome;
 
 /** Adds a backup to a module's repository, verifies the repository and removes old backups. */

@@ -21,9 +21,9 @@ import safekit.api.backup.BackupList;
 import safekit.core.base.BucketUrl;
 import safekit.core.replication.backup.BackupPlan;
 import safekit.core.replication.backup.DataSize;
+import safekit.linux.file.FileTree;
 import safekit.node.admin.operation.Json;
 import safekit.node.bucket.BucketAccess;
-import safekit.node.disk.FileTree;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Reporter;
 

@@ -27,11 +27,11 @@ import safekit.core.base.ModuleState;
 import safekit.core.config.module.replication.Image;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.diagnostics.status.Condition;
+import safekit.linux.file.FileTree;
 import safekit.linux.process.OpenPaths;
 import safekit.linux.process.ProcessEntry;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.disk.FileTree;
 
 /**
  * Restores a backup into a directory, into its module, or into a scratch directory for a drill.

@@ -10,9 +10,9 @@ import safekit.api.Problem.Code;
 import safekit.api.catalog.BackupOperations;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.replication.backup.DataSize;
+import safekit.linux.file.FileTree;
 import safekit.linux.mount.WriteProtection;
 import safekit.node.admin.operation.Call;
-import safekit.node.disk.FileTree;
 
 /** Works on the files of the call's module, with the script {@code backup-restore}. */
 record RestoreFiles(Mirrors mirrors, Call call) {

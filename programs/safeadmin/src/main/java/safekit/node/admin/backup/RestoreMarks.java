@@ -14,8 +14,8 @@ import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.status.InterruptedRestore;
+import safekit.linux.file.DurableFile;
 import safekit.node.cluster.Cluster;
-import safekit.node.disk.DurableFile;
 import safekit.node.home.ModuleHome;
 import safekit.node.problem.ProblemBoard;
 

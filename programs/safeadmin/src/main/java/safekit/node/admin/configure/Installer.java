@@ -14,12 +14,12 @@ import safekit.api.Problem;
 import safekit.api.catalog.ModuleFileOperations;
 import safekit.api.config.FileInfo;
 import safekit.api.config.InstalledModule;
+import safekit.linux.file.DurableFile;
 import safekit.node.admin.install.EditableFiles;
 import safekit.node.admin.install.History;
 import safekit.node.admin.install.Installation;
 import safekit.node.admin.install.RetainedQuarantines;
 import safekit.node.admin.install.TemporaryArchive;
-import safekit.node.disk.DurableFile;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Reporter;
 

@@ -14,6 +14,7 @@ import safekit.api.config.DeliveryBegun;
 import safekit.api.config.DeliveryOutcome;
 import safekit.core.config.delivery.Held;
 import safekit.core.config.module.ModuleConfig;
+import safekit.linux.file.FileTree;
 import safekit.node.admin.configure.ConfigRequest;
 import safekit.node.admin.configure.Configurator;
 import safekit.node.admin.configure.Services;
@@ -22,7 +23,6 @@ import safekit.node.admin.install.Delivery;
 import safekit.node.admin.install.History;
 import safekit.node.admin.install.Modules;
 import safekit.node.cluster.ClusterMembers;
-import safekit.node.disk.FileTree;
 import safekit.node.home.Home;
 import safekit.node.local.Reporter;
 

@@ -19,11 +19,11 @@ import safekit.api.config.DeliveryCopy;
 import safekit.api.config.DeliveryOutcome;
 import safekit.core.protocol.local.LocalMessage.Output;
 import safekit.core.protocol.local.LocalMessage.Request;
+import safekit.linux.file.FileTree;
 import safekit.node.admin.install.ConfigVersions;
 import safekit.node.admin.install.Delivery;
 import safekit.node.admin.install.UsedVariables;
 import safekit.node.admin.link.NodeSession;
-import safekit.node.disk.FileTree;
 
 /** Asks another node about its version of a module's configuration. */
 record VersionSource(NodeSession.Opener sessions, String node, String module) {

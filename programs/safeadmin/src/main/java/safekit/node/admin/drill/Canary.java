@@ -16,10 +16,10 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.ha.drill.Drill;
 import safekit.core.ha.drill.DrillStep;
+import safekit.linux.file.DurableFile;
+import safekit.linux.file.FileTree;
 import safekit.linux.regex.BadExpression;
 import safekit.linux.regex.PosixExpression;
-import safekit.node.disk.DurableFile;
-import safekit.node.disk.FileTree;
 
 /**
  * The file that a drill syncs just before each outage, and expects afterwards. The application's

@@ -28,6 +28,7 @@ import safekit.core.config.module.network.Arbiter;
 import safekit.core.config.module.network.ArbiterText;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.diagnostics.message.CommandText;
+import safekit.linux.file.DurableFile;
 import safekit.node.admin.delivery.ArbiterChange;
 import safekit.node.admin.delivery.ModuleDelivery;
 import safekit.node.admin.install.FreedDirectories;
@@ -39,7 +40,6 @@ import safekit.node.admin.operation.Call;
 import safekit.node.admin.topology.Topology;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
-import safekit.node.disk.DurableFile;
 import safekit.node.home.Home;
 import safekit.node.local.Answer;
 

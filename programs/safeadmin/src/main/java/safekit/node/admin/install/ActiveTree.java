@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import safekit.linux.file.DurableFile;
+import safekit.linux.file.FileTree;
 import safekit.linux.process.OpenPaths;
-import safekit.node.disk.DurableFile;
-import safekit.node.disk.FileTree;
 import safekit.node.home.ModuleHome;
 
 /**

@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.TreeMap;
 import safekit.core.base.Check;
-import safekit.node.disk.FileTree;
+import safekit.linux.file.FileTree;
 
 /**
  * Tells whether two configurations of a module are the same. The signature is a SHA-256 over the

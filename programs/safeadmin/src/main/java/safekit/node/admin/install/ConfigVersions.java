@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.delivery.Held;
-import safekit.node.disk.DurableFile;
+import safekit.linux.file.DurableFile;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 

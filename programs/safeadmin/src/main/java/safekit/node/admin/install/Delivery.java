@@ -14,8 +14,8 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.service.Mode;
-import safekit.node.disk.DurableFile;
-import safekit.node.disk.FileTree;
+import safekit.linux.file.DurableFile;
+import safekit.linux.file.FileTree;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 

@@ -22,9 +22,9 @@ import safekit.api.Problem;
 import safekit.api.config.FileContent;
 import safekit.api.config.FileInfo;
 import safekit.api.config.FileList;
+import safekit.linux.file.DurableFile;
+import safekit.linux.file.FileTree;
 import safekit.linux.file.PathBytes;
-import safekit.node.disk.DurableFile;
-import safekit.node.disk.FileTree;
 import safekit.node.disk.PrivateFile;
 import safekit.node.home.ModuleHome;
 

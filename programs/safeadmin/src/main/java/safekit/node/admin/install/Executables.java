@@ -12,7 +12,7 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.Errd;
 import safekit.core.config.module.application.MonitoredProcess;
 import safekit.core.config.module.checker.Checker;
-import safekit.node.disk.FileTree;
+import safekit.linux.file.FileTree;
 
 /** Checks that the programs that a configuration names exist and are executable. */
 final class Executables {

@@ -14,8 +14,8 @@ import java.nio.file.attribute.UserPrincipal;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
-import safekit.node.disk.DurableFile;
-import safekit.node.disk.FileTree;
+import safekit.linux.file.DurableFile;
+import safekit.linux.file.FileTree;
 
 /** Writes a file that a caller has named: a new one, which only its owner can read. */
 public final class ExportedFile {

@@ -21,8 +21,8 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.api.config.ConfigDiff;
 import safekit.api.config.ConfigHistory;
-import safekit.node.disk.DurableFile;
-import safekit.node.disk.FileTree;
+import safekit.linux.file.DurableFile;
+import safekit.linux.file.FileTree;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 

@@ -30,10 +30,10 @@ import java.util.zip.ZipOutputStream;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
+import safekit.linux.file.DurableFile;
+import safekit.linux.file.FileTree;
 import safekit.linux.file.PathBytes;
 import safekit.node.admin.install.ArchiveEntries.Access;
-import safekit.node.disk.DurableFile;
-import safekit.node.disk.FileTree;
 import safekit.node.disk.PrivateFile;
 
 /**

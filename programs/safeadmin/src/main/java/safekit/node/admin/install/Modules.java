@@ -16,7 +16,7 @@ import safekit.api.Problem;
 import safekit.core.config.Spelling;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleReader;
-import safekit.node.disk.DurableFile;
+import safekit.linux.file.DurableFile;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.setup.ActiveConfig;

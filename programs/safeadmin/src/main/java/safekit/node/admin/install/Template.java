@@ -10,7 +10,7 @@ import safekit.core.config.Finding;
 import safekit.core.config.Parsed;
 import safekit.core.config.init.TemplateDeclaration;
 import safekit.core.config.xml.XmlBytes;
-import safekit.node.disk.FileTree;
+import safekit.linux.file.FileTree;
 import safekit.node.home.Home;
 
 /** A {@code .safe} file from which {@code init} creates a module. */

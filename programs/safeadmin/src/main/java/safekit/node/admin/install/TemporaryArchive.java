@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
-import safekit.node.disk.FileTree;
+import safekit.linux.file.FileTree;
 import safekit.node.home.Home;
 
 /**

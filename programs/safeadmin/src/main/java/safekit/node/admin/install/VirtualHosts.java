@@ -8,7 +8,7 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.VirtualHost;
-import safekit.node.disk.FileTree;
+import safekit.linux.file.FileTree;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 

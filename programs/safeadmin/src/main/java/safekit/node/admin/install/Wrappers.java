@@ -12,7 +12,7 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.config.module.service.Mode;
 import safekit.core.ha.script.Family;
-import safekit.node.disk.FileTree;
+import safekit.linux.file.FileTree;
 import safekit.node.home.ModuleHome;
 import safekit.node.script.Scripts;
 

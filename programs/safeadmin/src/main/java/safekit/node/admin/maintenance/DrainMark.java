@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import safekit.node.disk.DurableFile;
+import safekit.linux.file.DurableFile;
 import safekit.node.store.KeptValues;
 
 /** The file that exists from {@code safekit node drain} until {@code resume}. Thread-safe. */

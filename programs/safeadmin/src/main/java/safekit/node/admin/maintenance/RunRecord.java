@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import safekit.linux.file.DurableFile;
 import safekit.linux.process.ProcessIdentity;
-import safekit.node.disk.DurableFile;
 import safekit.node.home.ModuleHome;
 import safekit.node.store.KeptValues;
 

@@ -27,11 +27,11 @@ import safekit.core.diagnostics.notification.ProblemTracker.Tracked;
 import safekit.core.diagnostics.notification.Spool;
 import safekit.core.diagnostics.notification.StatusView;
 import safekit.core.diagnostics.status.ProblemPayload;
+import safekit.linux.file.DurableFile;
 import safekit.linux.file.SpaceReserve;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.notification.SenderService.Active;
 import safekit.node.admin.operation.Json;
-import safekit.node.disk.DurableFile;
 import safekit.node.home.Home;
 
 /**

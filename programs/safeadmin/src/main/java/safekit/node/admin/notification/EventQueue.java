@@ -11,8 +11,8 @@ import java.util.TreeSet;
 import java.util.UUID;
 import safekit.core.diagnostics.notification.Notification;
 import safekit.core.diagnostics.notification.Spool;
+import safekit.linux.file.DurableFile;
 import safekit.node.admin.operation.Json;
-import safekit.node.disk.DurableFile;
 
 /** The writing end of the durable queue that safenotif reads. One thread appends and prunes. */
 record EventQueue(Path directory) {

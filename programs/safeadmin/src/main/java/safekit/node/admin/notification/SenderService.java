@@ -22,12 +22,12 @@ import safekit.core.diagnostics.notification.Spool.Subscription;
 import safekit.core.diagnostics.notification.Target;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.web.ExternalText;
+import safekit.linux.file.DurableFile;
 import safekit.linux.sys.ProcFile;
 import safekit.node.admin.operation.Json;
 import safekit.node.admin.service.ServiceControl;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
-import safekit.node.disk.DurableFile;
 import safekit.node.home.Home;
 import safekit.node.store.Dates;
 

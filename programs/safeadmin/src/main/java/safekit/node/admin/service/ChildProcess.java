@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import safekit.linux.file.DurableFile;
+import safekit.linux.file.FileTree;
 import safekit.linux.file.SpaceReserve;
 import safekit.linux.process.OomProtection;
 import safekit.linux.process.ProcessEntry;
@@ -14,8 +16,6 @@ import safekit.linux.process.ProcessIdentity;
 import safekit.linux.process.ProcessTable;
 import safekit.linux.process.Signals;
 import safekit.node.admin.supervision.BootMark;
-import safekit.node.disk.DurableFile;
-import safekit.node.disk.FileTree;
 import safekit.node.disk.PrivateFile;
 import safekit.node.home.Home;
 

@@ -3,8 +3,8 @@ package safekit.node.admin.supervision;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import safekit.linux.file.DurableFile;
 import safekit.linux.sys.ProcFile;
-import safekit.node.disk.DurableFile;
 
 /**
  * A file by which safeadmin knows whether the machine was started since the last start of

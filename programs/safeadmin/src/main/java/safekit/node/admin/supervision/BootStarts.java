@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import safekit.api.CommandFailed;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.ha.mirror.ModuleCommand;
+import safekit.linux.file.DurableFile;
 import safekit.node.admin.install.Modules;
-import safekit.node.disk.DurableFile;
 import safekit.node.home.ModuleHome;
 import safekit.node.store.ExitCode;
 

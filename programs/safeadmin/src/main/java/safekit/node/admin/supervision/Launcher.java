@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import safekit.linux.file.FileTree;
 import safekit.linux.file.SpaceReserve;
 import safekit.linux.process.OomProtection;
-import safekit.node.disk.FileTree;
 import safekit.node.home.ModuleHome;
 import safekit.node.setup.ActiveConfig;
 

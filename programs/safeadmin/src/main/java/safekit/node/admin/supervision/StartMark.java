@@ -3,7 +3,7 @@ package safekit.node.admin.supervision;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import safekit.node.disk.DurableFile;
+import safekit.linux.file.DurableFile;
 import safekit.node.home.ModuleHome;
 
 /**

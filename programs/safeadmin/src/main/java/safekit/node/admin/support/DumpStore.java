@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import safekit.api.CommandFailed;
-import safekit.node.disk.FileTree;
+import safekit.linux.file.FileTree;
 import safekit.node.home.ModuleHome;
 
 /** The dumps of a module in {@code SAFEVAR/snapshot/modules/AM}. */

@@ -15,7 +15,7 @@ import safekit.core.ha.protection.Hold;
 import safekit.core.ha.protection.LockAnswer;
 import safekit.core.ha.protection.LockRequest;
 import safekit.core.ha.protection.LockRequest.Steps;
-import safekit.node.disk.FileTree;
+import safekit.linux.file.FileTree;
 
 class LockStoreTest {
     private static final String PAIR = "node1 node2";

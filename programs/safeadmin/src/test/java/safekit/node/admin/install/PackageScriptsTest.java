@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import safekit.node.disk.FileTree;
+import safekit.linux.file.FileTree;
 
 /**
  * Runs the scripts of the packages on directories of the test instead of /opt/safekit and

@@ -9,7 +9,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import safekit.node.disk.FileTree;
+import safekit.linux.file.FileTree;
 
 /**
  * The script safeadmin starts Java on a copy of the program. A script that tells its place is Java.

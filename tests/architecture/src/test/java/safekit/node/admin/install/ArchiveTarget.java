@@ -14,7 +14,7 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipOutputStream;
 import safekit.api.CommandFailed;
 import safekit.fuzz.Fuzz;
-import safekit.node.disk.FileTree;
+import safekit.linux.file.FileTree;
 
 /**
  * A {@code .safe} file, which is unpacked into a temporary directory. The input is the file itself

@@ -22,12 +22,12 @@ import safekit.api.catalog.ClusterOperations;
 import safekit.api.cluster.ClusterCheck;
 import safekit.api.config.FileContent;
 import safekit.api.config.FileInfo;
+import safekit.linux.file.DurableFile;
+import safekit.linux.file.FileTree;
 import safekit.node.admin.install.EditableFiles;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.topology.LocalClusterChange;
-import safekit.node.disk.DurableFile;
-import safekit.node.disk.FileTree;
 import safekit.node.home.Home;
 import safekit.node.local.CollectedReports;
 

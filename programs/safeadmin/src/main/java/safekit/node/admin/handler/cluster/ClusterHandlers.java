@@ -28,6 +28,7 @@ import safekit.api.cluster.ClusterSignatures;
 import safekit.core.config.compare.Difference;
 import safekit.core.diagnostics.message.CommandText;
 import safekit.core.ha.farm.MemberTable;
+import safekit.linux.file.DurableFile;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.supervision.Supervisor;
@@ -36,7 +37,6 @@ import safekit.node.admin.topology.LocalClusterChange;
 import safekit.node.admin.topology.LocalClusterChange.Options;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
-import safekit.node.disk.DurableFile;
 import safekit.node.home.Home;
 
 /** Shows and changes the cluster configuration of this node. */

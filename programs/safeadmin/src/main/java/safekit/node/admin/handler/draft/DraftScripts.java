@@ -9,7 +9,7 @@ import java.util.List;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.core.config.Finding;
-import safekit.node.disk.FileTree;
+import safekit.linux.file.FileTree;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 

@@ -12,6 +12,7 @@ import safekit.api.replication.ResyncPolicy;
 import safekit.core.ha.generation.GenerationRecord;
 import safekit.core.ha.generation.PolicyMoments;
 import safekit.core.ha.generation.SyncPolicy;
+import safekit.linux.file.DurableFile;
 import safekit.linux.file.LowerTree;
 import safekit.linux.mount.WriteProtection;
 import safekit.node.admin.install.FreedDirectories;
@@ -21,7 +22,6 @@ import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.proxy.Records;
 import safekit.node.admin.supervision.ExclusiveWork;
 import safekit.node.admin.supervision.Supervisor;
-import safekit.node.disk.DurableFile;
 import safekit.node.home.ModuleHome;
 import safekit.node.store.GenerationFile;
 

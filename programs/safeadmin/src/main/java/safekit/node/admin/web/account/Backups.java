@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import safekit.node.disk.DurableFile;
-import safekit.node.disk.FileTree;
+import safekit.linux.file.DurableFile;
+import safekit.linux.file.FileTree;
 
 /** Copies of files whose content is about to be replaced by that of another node. */
 final class Backups {

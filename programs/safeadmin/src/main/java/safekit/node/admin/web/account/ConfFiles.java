@@ -18,7 +18,7 @@ import safekit.core.web.InvalidLine;
 import safekit.core.web.SharedState;
 import safekit.core.web.UserFiles;
 import safekit.core.web.WebConfig;
-import safekit.node.disk.DurableFile;
+import safekit.linux.file.DurableFile;
 
 /**
  * Keeps httpd.conf, user.conf and group.conf in step with the shared entries. The store remembers

@@ -14,9 +14,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import safekit.core.diagnostics.notification.SharedTargets;
 import safekit.core.web.SharedState;
+import safekit.linux.file.DurableFile;
+import safekit.linux.file.FileTree;
 import safekit.node.admin.operation.Json;
-import safekit.node.disk.DurableFile;
-import safekit.node.disk.FileTree;
 
 /**
  * The file with this node's copy of the shared entries (docs/protocol/files.md). Thread-safe; a

@@ -9,7 +9,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import safekit.core.web.Pem;
-import safekit.node.disk.DurableFile;
+import safekit.linux.file.DurableFile;
 import safekit.node.home.Home;
 
 /** The files server.crt, server.key and cacert.crt, as they were at one moment. */

@@ -16,8 +16,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
+import safekit.linux.file.FileTree;
 import safekit.linux.file.SpaceReserve;
-import safekit.node.disk.FileTree;
 import safekit.node.local.SocketGroup;
 
 /** Accepts a bounded number of connections, and closes those that stall. */

@@ -1,4 +1,4 @@
-package safekit.node.disk;
+package safekit.linux.file;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -13,8 +13,6 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import safekit.linux.file.CopyOnWrite;
-import safekit.linux.file.SpaceReserve;
 
 /**
  * Writes small files so that after a crash each has its old or its new content, never a mixture. In
@@ -59,7 +57,7 @@ public final class DurableFile {
      *
      * @param modified null for the present time
      */
-    static void writeOverwritable(Path file, byte[] bytes, @Nullable FileTime modified)
+    public static void writeOverwritable(Path file, byte[] bytes, @Nullable FileTime modified)
             throws IOException {
         write(
                 file,

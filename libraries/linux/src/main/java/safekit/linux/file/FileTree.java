@@ -1,4 +1,4 @@
-package safekit.node.disk;
+package safekit.linux.file;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -16,7 +16,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import safekit.linux.file.PathBytes;
 import safekit.linux.sys.CallFailed;
 import safekit.linux.sys.Directories;
 import safekit.linux.sys.Scratch;
