@@ -1,17 +1,17 @@
-# shellcheck shell=bash disable=SC2154 # hosts.sh sets the variables
+# shellcheck shell=bash disable=SC2154 # containers.sh sets the variables
 # What all scenarios share. The scenario NAME creates the module NAME, and consists of these functions:
 #   NAME_init       creates the module on node1
 #   NAME_write N    a client stores the number, and succeeds if that was acknowledged
 #   NAME_read       a client prints the stored numbers
 #   NAME_check, NAME_drill, NAME_faults    optional: further checks, another drill, further failures
-. tests/systemd/hosts.sh
+. tests/harness/containers.sh
 for file in tests/applications/scenarios/*.sh; do
     # shellcheck source=/dev/null
     . "$file"
 done
 password="it's a \"\$secret\\ é"
-# shellcheck disable=SC2034 # for hosts.sh: libvirt and Docker must not tune the machine's kernel
-writable=network TRIAL_NSPAWN_OPTIONS="--bind=$hosts/cloud:/cloud --bind-ro=/sys/fs/ext4"
+# shellcheck disable=SC2034 # for containers.sh: libvirt and Docker must not tune the machine's kernel
+writable=network TRIAL_NSPAWN_OPTIONS="--bind=$work/cloud:/cloud --bind-ro=/sys/fs/ext4"
 helpers=()
 
 root_file_system() {
@@ -23,10 +23,10 @@ root_file_system() {
 # Applications are as their packages leave them, but start only where a scenario enables them.
 open_pair() { # package
     local each root number
-    mkdir -p "$hosts/cloud"
+    mkdir -p "$work/cloud"
     make_hosts "" "$1"
     for each in node1 node2; do
-        root=$hosts/$each
+        root=$work/$each
         sed -i '$d' "$root"/etc/postgresql/15/main/{pg_hba,postgresql}.conf
         : >"$root/etc/machine-id"
         printf '%s\n' '127.0.0.1 localhost' '10.1.0.1 node1' '10.1.0.2 node2' >"$root/etc/hosts"
@@ -50,7 +50,7 @@ open_pair() { # package
 before_clean() { kill "${helpers[@]}" 2>/dev/null; }
 
 both() { logged both.log on node1 "$@" && logged both.log on node2 "$@"; }
-put_both() { tee "$hosts/node1$1" >"$hosts/node2$1" && chmod "${2:-644}" "$hosts"/node[12]"$1"; } # file, mode
+put_both() { tee "$work/node1$1" >"$work/node2$1" && chmod "${2:-644}" "$work"/node[12]"$1"; } # file, mode
 client() { outside timeout 20 chroot "$image" env LANG=C.UTF-8 "$@"; }
 optional() { if declare -F "$1_$2" >/dev/null; then "$1_$2"; fi; }
 expect() { # pattern, command
@@ -62,9 +62,9 @@ says() { (expect "$@"); }
 init() { logged "$1.init" on node1 safekit init -m "$@" --yes; } # module, options
 refuses() { # pattern, options of init
     expect "$1" on node1 safekit init -m refused "${@:2}" --yes
-    [ ! -e "$hosts/node1/opt/safekit/modules/refused" ] || fail "init has accepted ${*:2}"
+    [ ! -e "$work/node1/opt/safekit/modules/refused" ] || fail "init has accepted ${*:2}"
 }
-connection() { tail -n 1 "$hosts/$1.init"; } # module: the command that init has printed
+connection() { tail -n 1 "$work/$1.init"; } # module: the command that init has printed
 edit() { # module, sed script
     on node1 sed -i "$2" "/opt/safekit/modules/$1/conf/userconfig.xml"
     logged edit.log on node1 safekit -H '*' -E "$1"
@@ -94,22 +94,22 @@ cut_power() { # host
 
 start_writer() { # scenario
     local number=$((EPOCHSECONDS % 100000 * 10000))
-    touch "$hosts/$1.acknowledged"
-    while sleep 1 && [ -d "$hosts" ]; do
-        if "$1_write" $((++number)); then echo $number >>"$hosts/$1.acknowledged"; fi
-    done >"$hosts/$1.client" 2>&1 &
+    touch "$work/$1.acknowledged"
+    while sleep 1 && [ -d "$work" ]; do
+        if "$1_write" $((++number)); then echo $number >>"$work/$1.acknowledged"; fi
+    done >"$work/$1.client" 2>&1 &
     helpers+=($!)
 }
-acknowledged() { if declare -F "$1_acknowledged" >/dev/null; then "$1_acknowledged"; else cat "$hosts/$1.acknowledged"; fi; }
+acknowledged() { if declare -F "$1_acknowledged" >/dev/null; then "$1_acknowledged"; else cat "$work/$1.acknowledged"; fi; }
 has_acknowledged() { [ "$(acknowledged "$1" | wc -l)" -gt "$2" ]; }
 verify() { # scenario: its client makes progress, and finds every write that was ever acknowledged
     local lost
     await 400 has_acknowledged "$1" $(($(acknowledged "$1" | wc -l) + 1))
-    acknowledged "$1" | sort >"$hosts/$1.expected"
-    lost=$("$1_read" | sort | comm -23 "$hosts/$1.expected" - | xargs)
+    acknowledged "$1" | sort >"$work/$1.expected"
+    lost=$("$1_read" | sort | comm -23 "$work/$1.expected" - | xargs)
     [ -z "$lost" ] || fail "$1 has lost acknowledged writes: $lost"
     optional "$1" check
-    step "    $1 has all $(wc -l <"$hosts/$1.expected") acknowledged writes"
+    step "    $1 has all $(wc -l <"$work/$1.expected") acknowledged writes"
 }
 
 set_up() { # scenario

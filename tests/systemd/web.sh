@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Sourced by try-packages after hosts.sh: the web service, and the health probe of the module app.
+# Sourced after containers.sh: the web service, and the health probe of the module app.
 web_password='trial password'
 prober= # The process that polls the probe.
 
@@ -16,28 +16,28 @@ http_status() { # host, path on port 9010; prints the status and the target of a
 }
 
 begin_probing() { # host that stays primary
-    rm -f "$hosts/probed"
-    : >"$hosts/probes"
-    while [ ! -e "$hosts/probed" ]; do
-        echo "$(date +%T) $(http_status "$1" /var/modules/app/ready.txt)" >>"$hosts/probes"
+    rm -f "$work/probed"
+    : >"$work/probes"
+    while [ ! -e "$work/probed" ]; do
+        echo "$(date +%T) $(http_status "$1" /var/modules/app/ready.txt)" >>"$work/probes"
         sleep 0.2
     done &
     prober=$!
 }
 end_probing() {
-    touch "$hosts/probed"
+    touch "$work/probed"
     wait "$prober"
     prober=
-    if [ ! -s "$hosts/probes" ] || grep -v ' 200 $' "$hosts/probes"; then
+    if [ ! -s "$work/probes" ] || grep -v ' 200 $' "$work/probes"; then
         fail "the health probe did not always answer 200"
     fi
-    echo "$(wc -l <"$hosts/probes") health probes were answered"
+    echo "$(wc -l <"$work/probes") health probes were answered"
 }
 
 log_in() { # host
-    local url curl=(outside curl -fsS -m 20 --cacert "$hosts/cacert.crt" -b "$hosts/cookies" -c "$hosts/cookies")
+    local url curl=(outside curl -fsS -m 20 --cacert "$work/cacert.crt" -b "$work/cookies" -c "$work/cookies")
     url=https://$(address_of "$1"):9453
-    rm -f "$hosts/cookies"
+    rm -f "$work/cookies"
     "${curl[@]}" -o /dev/null -d httpd_username=admin --data-urlencode "httpd_password=$web_password" \
         -d login=Login "$url/login" && "${curl[@]}" "$url/api/v1.0/me" | grep -q '"admin"'
 }
@@ -66,7 +66,7 @@ set_up_web_service() {
         [ "$(http_status "$each" /)" = '503 ' ] || fail "$each shows no setup page"
     done
     on node1 safekit webservercfg -passwd "$web_password"
-    on node1 cat /opt/safekit/web/conf/cacert.crt >"$hosts/cacert.crt"
+    on node1 cat /opt/safekit/web/conf/cacert.crt >"$work/cacert.crt"
     log_in node1 || fail "the login fails right after webservercfg"
     await 120 log_in node2
     [ "$(http_status node2 /login)" = '307 https://10.1.0.2:9453/login' ] || fail "port 9010 does not redirect"

@@ -16,14 +16,14 @@ start_router() { # address
     both sed -i "/^ExecStart=/a ExecStartPost=ip route replace 192.0.2.0/24 via 10.1.0.254" /etc/systemd/system/address.service
     both ip route replace 192.0.2.0/24 via 10.1.0.254
     outside sysctl -q net.ipv4.ip_forward=1 net.ipv4.conf.{all,br0}.send_redirects=0
-    echo 9 >"$hosts/cloud/$1"
-    while sleep 1 && [ -d "$hosts" ]; do
-        ip -n "$net" route replace "$1" via "10.1.0.$(<"$hosts/cloud/$1")" || continue
-    done >"$hosts/router.log" 2>&1 &
+    echo 9 >"$work/cloud/$1"
+    while sleep 1 && [ -d "$work" ]; do
+        ip -n "$net" route replace "$1" via "10.1.0.$(<"$work/cloud/$1")" || continue
+    done >"$work/router.log" 2>&1 &
     helpers+=($!)
 }
 start_balancer() { # module, port. It uses the health probe that init has printed.
-    cat >"$hosts/$1.cfg" <<END
+    cat >"$work/$1.cfg" <<END
 global
     maxconn 50
 listen application
@@ -31,11 +31,11 @@ listen application
     timeout connect 3s
     timeout client 20s
     timeout server 20s
-    option httpchk GET $(grep -o '/var/modules/.*' "$hosts/$1.init")
+    option httpchk GET $(grep -o '/var/modules/.*' "$work/$1.init")
     server node1 10.1.0.1:$2 check port 9010
     server node2 10.1.0.2:$2 check port 9010
 END
-    ip netns exec "$net" haproxy -f "$hosts/$1.cfg" >"$hosts/$1.balancer" 2>&1 &
+    ip netns exec "$net" haproxy -f "$work/$1.cfg" >"$work/$1.balancer" 2>&1 &
     helpers+=($!)
 }
 
@@ -56,9 +56,9 @@ route_returns() { # scenario, address
     paired "$1"
     logged stop.log on "$secondary" safekit stop -m "$1"
     reaches "$primary" "$1" 'ALONE Ready'
-    echo "${secondary#node}" >"$hosts/cloud/$2"
+    echo "${secondary#node}" >"$work/cloud/$2"
     logged start.log on "$secondary" safekit start -m "$1"
-    await 200 grep -x "${primary#node}" "$hosts/cloud/$2"
+    await 200 grep -x "${primary#node}" "$work/cloud/$2"
 }
 aws_faults() { route_returns aws 192.0.2.1; }
 hetzner_faults() { route_returns hetzner 192.0.2.2; }

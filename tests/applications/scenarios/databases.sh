@@ -9,7 +9,7 @@ insert='create table if not exists numbers (n int); insert into numbers values'
 postgresql_init() {
     both systemctl enable --now postgresql
     logged sql.log on node1 runuser -u postgres -- psql -c 'create database earlier'
-    echo 'work_mem = 7MB' >"$hosts/node1/etc/postgresql/15/main/conf.d/tuning.conf"
+    echo 'work_mem = 7MB' >"$work/node1/etc/postgresql/15/main/conf.d/tuning.conf"
     refuses 'PORT must be a port from 1 to 65535' postgresql --ip 10.1.0.101 --set PORT=70000
     refuses "no parameter DATABSE: did you mean 'DATABASE'" postgresql --ip 10.1.0.101 --set DATABSE=shop
     on node2 mv /usr/lib/postgresql /usr/lib/absent
@@ -17,7 +17,7 @@ postgresql_init() {
     on node2 mv /usr/lib/absent /usr/lib/postgresql
     both systemctl is-active postgresql@15-main
     init postgresql postgresql.safe --ip 10.1.0.101 --set DATABASE=shop --password - <<<"$password"
-    if grep -rqaF '$secret' "$hosts"/node[12]/{var/safekit,var/log,opt/safekit/modules} --exclude-dir=program; then
+    if grep -rqaF '$secret' "$work"/node[12]/{var/safekit,var/log,opt/safekit/modules} --exclude-dir=program; then
         fail "the password was stored"
     fi
 }
@@ -36,11 +36,11 @@ browser_init() {
     both systemctl enable --now postgresql
     logged web.log on node1 safekit webservercfg -passwd "$password"
     # The tests' browser may contact only the loopback address.
-    printf '%s\n' global 'maxconn 50' 'listen console' 'bind 127.0.0.1:9453' 'server node1 10.1.0.1:9453' >"$hosts/console.cfg"
-    ip netns exec "$net" haproxy -f "$hosts/console.cfg" >"$hosts/console.proxy" 2>&1 &
+    printf '%s\n' global 'maxconn 50' 'listen console' 'bind 127.0.0.1:9453' 'server node1 10.1.0.1:9453' >"$work/console.cfg"
+    ip netns exec "$net" haproxy -f "$work/console.cfg" >"$work/console.proxy" 2>&1 &
     helpers+=($!)
     await 60 http -k https://127.0.0.1:9453/login
-    PASSWORD=$password CONNECTION_FILE=$hosts/browser.init logged browser.log outside packaging/npm-run catalog
+    PASSWORD=$password CONNECTION_FILE=$work/browser.init logged browser.log outside packaging/npm-run catalog
 }
 browser_write() { pg browser "$insert ($1)"; }
 browser_read() { pg browser 'table numbers'; }
@@ -48,7 +48,7 @@ browser_read() { pg browser 'table numbers'; }
 mariadb_init() {
     both systemctl enable --now mariadb
     on node1 mariadb -e 'create database my_shop; create table my_shop.earlier (n int)'
-    printf '%s\n' '[mysqld]' 'max_connections = 77' >"$hosts/node1/etc/mysql/conf.d/tuning.cnf"
+    printf '%s\n' '[mysqld]' 'max_connections = 77' >"$work/node1/etc/mysql/conf.d/tuning.cnf"
     init mariadb mariadb.safe --ip 10.1.0.104 --set DATABASE=my_shop --password "$password"
 }
 mariadb_write() { maria mariadb "$insert ($1)"; }

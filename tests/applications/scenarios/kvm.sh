@@ -1,18 +1,18 @@
 # shellcheck shell=bash disable=SC2154,SC2016 # pair.sh sets the variables, and hosts expand their own
 build_guest() {
-    local root=$hosts/initrd number=0 module
-    mkdir -p "$root"/{proc,dev,modules} "$hosts/node1/srv/vms/tiny"
+    local root=$work/initrd number=0 module
+    mkdir -p "$root"/{proc,dev,modules} "$work/node1/srv/vms/tiny"
     install -D "$image/usr/bin/busybox" "$root/bin/busybox"
     install tests/applications/guest-init "$root/init"
     for module in virtio virtio_ring virtio_pci_{modern,legacy}_dev virtio_pci virtio_blk evdev button; do
         find "$image/usr/lib/modules" -name $module.ko -exec cp {} "$root/modules/$((++number)).ko" \;
     done
-    (cd "$root" && find . | bin/busybox cpio -o -H newc 2>/dev/null) >"$hosts/node1/srv/vms/tiny/initrd"
-    cp "$image"/boot/vmlinuz-* "$hosts/node1/srv/vms/tiny/kernel"
+    (cd "$root" && find . | bin/busybox cpio -o -H newc 2>/dev/null) >"$work/node1/srv/vms/tiny/initrd"
+    cp "$image"/boot/vmlinuz-* "$work/node1/srv/vms/tiny/kernel"
     on node1 truncate -s 2M /srv/vms/tiny/disk
 }
 define_guest() { # cache mode
-    cat >"$hosts/node1/root/tiny.xml" <<END
+    cat >"$work/node1/root/tiny.xml" <<END
 <domain type="qemu">
   <name>tiny</name><uuid>11111111-2222-3333-4444-555555555555</uuid><memory unit="MiB">128</memory>
   <os>
@@ -43,16 +43,16 @@ kvm_init() {
     init kvm kvm.safe --set NORMAL_STOP=save
 }
 records() { grep -saohE 'record [0-9]+ [0-9a-f-]{36}\.' "$@"; }
-kvm_acknowledged() { records "$hosts"/node[12]/var/log/guest.log; }
+kvm_acknowledged() { records "$work"/node[12]/var/log/guest.log; }
 kvm_read() { on "$primary" cat /srv/vms/tiny/disk | records; }
-kvm_check() { if grep -sa REPLAYED "$hosts"/node[12]/var/log/guest.log; then fail "old memory ran on a newer disk"; fi; }
+kvm_check() { if grep -sa REPLAYED "$work"/node[12]/var/log/guest.log; then fail "old memory ran on a newer disk"; fi; }
 kvm_drill() { run_drill kvm --probe 'a=$(cksum </srv/vms/tiny/disk); sleep 4; [ "$a" != "$(cksum </srv/vms/tiny/disk)" ]'; }
 guest_boots() { kvm_acknowledged | cut -d ' ' -f 3 | sort -u | wc -l; }
 
 lose_power_after() { # primary or secondary, the beginning of a command in the template's scripts
     local host=${!1} program=${2%% *}
     step "power loss after: $2"
-    install /dev/stdin "$hosts/$host/usr/local/bin/$program" <<END
+    install /dev/stdin "$work/$host/usr/local/bin/$program" <<END
 #!/bin/sh
 /usr/bin/$program "\$@" || exit
 case "$program \$*" in '$2'*) touch /run/held && sleep 600 ;; esac
@@ -61,7 +61,7 @@ END
     await 200 on "$host" test -e /run/held
     if [ "$2" = 'virsh resume' ]; then primary=$host verify kvm; fi
     cut_power "$host"
-    rm "$hosts/$host/usr/local/bin/$program"
+    rm "$work/$host/usr/local/bin/$program"
     boot "$host"
     paired kvm && verify kvm
 }
@@ -91,5 +91,5 @@ kvm_faults() {
     step "with NORMAL_STOP=stop, a switchover shuts the guest down"
     edit kvm 's/value="save"/value="stop"/'
     switch_over kvm && verify kvm
-    expect 'Power down' tail -n 3 "$hosts/$secondary/var/log/guest.log"
+    expect 'Power down' tail -n 3 "$work/$secondary/var/log/guest.log"
 }

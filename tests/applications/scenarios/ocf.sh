@@ -7,12 +7,12 @@ ocf_init() {
     put_both /usr/lib/ocf/resource.d/test/faulty 755 <tests/applications/faulty-agent
     on node1 install -d -o postgres /srv/ocf/pg /srv/ocf/pages
     logged initdb.log on node1 runuser -u postgres -- $bin/initdb -N --wal-segsize=1 /srv/ocf/pg
-    echo 'host all all samenet trust' >>"$hosts/node1/srv/ocf/pg/pg_hba.conf"
-    printf '%s\n' "listen_addresses = '*'" 'port = 5440' >>"$hosts/node1/srv/ocf/pg/postgresql.conf"
-    echo '<html>replicated</html>' >"$hosts/node1/srv/ocf/pages/page"
+    echo 'host all all samenet trust' >>"$work/node1/srv/ocf/pg/pg_hba.conf"
+    printf '%s\n' "listen_addresses = '*'" 'port = 5440' >>"$work/node1/srv/ocf/pg/postgresql.conf"
+    echo '<html>replicated</html>' >"$work/node1/srv/ocf/pages/page"
     printf '%s\n' 'ServerName ocf' 'Listen 8082' 'PidFile /run/ocf-apache.pid' 'ErrorLog /var/log/ocf-apache.log' \
         'User www-data' 'Group www-data' 'DocumentRoot /mnt/pages' \
-        "Include /etc/apache2/mods-available/"{mpm_event,authz_core}.load >"$hosts/node1/srv/ocf/apache.conf"
+        "Include /etc/apache2/mods-available/"{mpm_event,authz_core}.load >"$work/node1/srv/ocf/apache.conf"
 
     refuses 'node1 has no agent heartbeat:apachee' "${options[@]}" --set OCF_AGENTS=apachee
     refuses 'only with Pacemaker' "${options[@]}" --set OCF_AGENTS=galera

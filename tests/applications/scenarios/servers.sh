@@ -5,11 +5,11 @@ apache_init() {
     both systemctl enable --now apache2
     logged apache.log on node1 a2enmod dav_fs
     on node1 install -d -o www-data /var/www/html/numbers
-    printf '%s\n' '<Location /numbers>' 'Dav On' '</Location>' >"$hosts/node1/etc/apache2/conf-enabled/dav.conf"
+    printf '%s\n' '<Location /numbers>' 'Dav On' '</Location>' >"$work/node1/etc/apache2/conf-enabled/dav.conf"
     init apache apache.safe --ip 10.1.0.108
 }
 apache_write() { http -X PUT -d "$1" "http://10.1.0.108/numbers/$1"; }
-apache_read() { http -w '\n' -K - < <(sed 's,^,url=http://10.1.0.108/numbers/,' "$hosts/apache.expected"); }
+apache_read() { http -w '\n' -K - < <(sed 's,^,url=http://10.1.0.108/numbers/,' "$work/apache.expected"); }
 
 # A farm replicates nothing: each request is in the log of the node that answered it.
 nginx_init() {
@@ -18,7 +18,7 @@ nginx_init() {
     init nginx nginx.safe --ip 10.1.0.109 --set PORT=8081
 }
 nginx_write() { http -o /dev/null "http://10.1.0.109:8081/?$1"; }
-nginx_read() { grep -ohP 'GET /\?\K\d+' "$hosts"/node[12]/var/log/nginx/access.log; }
+nginx_read() { grep -ohP 'GET /\?\K\d+' "$work"/node[12]/var/log/nginx/access.log; }
 
 smb() { PASSWD=$password client "$1" //10.1.0.110/share -U clerk "${@:2}"; }
 samba_init() {
@@ -26,22 +26,22 @@ samba_init() {
     init samba samba.safe --ip 10.1.0.110 --set SIZE=200M --set ACCOUNT=clerk --password "$password"
 }
 samba_write() { smb smbclient -c "put - n$1" <<<"$1"; }
-samba_read() { smb smbclient -E -c "$(sed 's/.*/get n& -;/' "$hosts/samba.expected" | xargs)" 2>/dev/null; }
+samba_read() { smb smbclient -E -c "$(sed 's/.*/get n& -;/' "$work/samba.expected" | xargs)" 2>/dev/null; }
 # The ACL contains the owner's SID, and so that of the server.
 samba_check() {
-    if [ ! -e "$hosts/acl" ]; then
+    if [ ! -e "$work/acl" ]; then
         logged smb.log smb smbclient -c 'mkdir private'
         smb smbcacls private --numeric --add ACL:S-1-5-32-551:0/0/0x120089
-        smb smbcacls private --numeric >"$hosts/acl"
-        expect S-1-5-32-551 cat "$hosts/acl"
+        smb smbcacls private --numeric >"$work/acl"
+        expect S-1-5-32-551 cat "$work/acl"
     fi
-    smb smbcacls private --numeric | diff "$hosts/acl" - || fail "the ACL has changed"
+    smb smbcacls private --numeric | diff "$work/acl" - || fail "the ACL has changed"
     expect 'OWNER:NODE1.clerk' smb smbcacls private
 }
 
 # The image is busybox with a web server that appends to /data/numbers.
 build_container_image() { # engine
-    local root=$hosts/node1/root/$1
+    local root=$work/node1/root/$1
     install -D "$image/usr/bin/busybox" "$root/bin/busybox"
     install -D /dev/stdin "$root/www/cgi-bin/n" <<'END'
 #!/bin/busybox sh
@@ -82,7 +82,7 @@ container_faults() {
 }
 
 compose_init() {
-    local file=$hosts/node1/srv/compose/compose.yaml options=(container.safe --ip 10.1.0.112 --directory /srv/compose --set PORT=8001)
+    local file=$work/node1/srv/compose/compose.yaml options=(container.safe --ip 10.1.0.112 --directory /srv/compose --set PORT=8001)
     both systemctl enable --now docker
     build_container_image docker
     copy_container_image docker

@@ -7,7 +7,7 @@
 #   on node1 safekit status
 #
 # When the script exits, everything is removed except the logs in $work.
-vms=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
+vms=$(readlink -f "$(dirname "${BASH_SOURCE[0]}")/../vms")
 : "${guest_packages:=}" "${guest_hook:=}" "${guest_kernel_arguments:=}" "${guest_memory:=1G}"
 deadline=${VMS_DEADLINE:-600} # Seconds that any condition or command may take.
 net=safekit-vms-$$

@@ -4,7 +4,7 @@
 # Needs root and 2 GB below target/hosts. The hosts' root file system is kept there for the next time,
 # or in TRIAL_ROOT, on the same file system. TRIAL_NSPAWN_OPTIONS are further options for systemd-nspawn.
 net=safekit-try-$$
-hosts=$PWD/target/hosts/$$ # The files of this trial.
+work=$PWD/target/hosts/$$ # The files of this trial.
 image=${TRIAL_ROOT:-$PWD/target/hosts/root}
 declare -A machine=() # The nspawn process of each host.
 background=           # A process of the trial that must not outlive it.
@@ -15,7 +15,7 @@ fail() {
     exit 1
 }
 logged() { # file, command: its output is shown only when it fails
-    local log=$hosts/$1
+    local log=$work/$1
     shift
     "$@" >"$log" 2>&1 || fail "$*"$'\n'"$(tail -n 20 "$log")"
 }
@@ -46,7 +46,7 @@ clean() {
     done
     for host in node1 node2; do remove_control_groups $host || true; done
     ip netns del "$net"
-    rm -rf --one-file-system "$hosts"
+    rm -rf --one-file-system "$work"
 }
 
 # Each host has control groups of its own, below those of this script. Else units of the same name on
@@ -74,8 +74,8 @@ boot() { # host
         SYSTEMD_SECCOMP=0 SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1 SYSTEMD_NSPAWN_API_VFS_WRITABLE=${writable:-yes} \
             exec nsenter --net="/run/netns/$net" systemd-nspawn --register=no --keep-unit \
             --network-bridge=br0 --bind=/dev/fuse --bind=/sys/fs/fuse --capability=all \
-            --console=read-only ${TRIAL_NSPAWN_OPTIONS:-} -D "$hosts/$1" -M "$1" -b
-    ) </dev/null >"$hosts/$1.log" 2>&1 &
+            --console=read-only ${TRIAL_NSPAWN_OPTIONS:-} -D "$work/$1" -M "$1" -b
+    ) </dev/null >"$work/$1.log" 2>&1 &
     machine[$1]=$!
     await 30 ip -n "$net" link set "vb-$1" up
     await 180 on "$1" systemctl is-active multi-user.target
@@ -120,11 +120,11 @@ copy_image() { # directory
     cp -al "$image/usr" "$1/usr"
     find "$image/var/cache/apt/archives" -name '*.deb' -exec ln -t "$1/var/cache/apt/archives" {} +
 }
-# Makes the network and the files of both hosts, below $hosts/node1 and $hosts/node2. Of the applications
+# Makes the network and the files of both hosts, below $work/node1 and $work/node2. Of the applications
 # only the named services start at boot. The packages go to /root/old.deb and /root/new.deb.
 make_hosts() { # services, older package, newer package
     local number root service
-    mkdir -p "$hosts"
+    mkdir -p "$work"
     ip netns add "$net"
     trap clean EXIT
     root_file_system
@@ -132,7 +132,7 @@ make_hosts() { # services, older package, newer package
     ip -n "$net" link set br0 up
     ip -n "$net" addr add 10.1.0.254/24 dev br0
     for number in 1 2; do
-        root=$hosts/node$number
+        root=$work/node$number
         copy_image "$root"
         echo "node$number" >"$root/etc/hostname"
         cat >"$root/etc/systemd/system/address.service" <<END
@@ -159,7 +159,7 @@ END
 }
 # Before a host boots: exchanges the uids and gids of two accounts, as another order of installation would.
 swap_ids() { # host, name, name
-    local root=$hosts/$1 file one other test change field
+    local root=$work/$1 file one other test change field
     while read -r file test change field; do
         one=$(awk -F: -v name="$2" '$1 == name { print $3 }' "$root/etc/$file")
         other=$(awk -F: -v name="$3" '$1 == name { print $3 }' "$root/etc/$file")
@@ -171,8 +171,8 @@ swap_ids() { # host, name, name
 }
 exchange_fields() { # file, number of the field, value, value
     awk -F: -v OFS=: -v f="$2" -v a="$3" -v b="$4" \
-        '{ if ($f == a) $f = b; else if ($f == b) $f = a; print }' "$1" >"$hosts/accounts"
-    cat "$hosts/accounts" >"$1"
+        '{ if ($f == a) $f = b; else if ($f == b) $f = a; print }' "$1" >"$work/accounts"
+    cat "$work/accounts" >"$1"
 }
 # Boots both hosts and installs /root/old.deb.
 start_hosts() {
