@@ -41,11 +41,8 @@ open_pair() { # package
         printf '%s\n' '[Service]' 'Environment=SAFEKIT_JAVA_OPTIONS=-XX:TieredStopAtLevel=1' \
             >"$root/etc/systemd/system/safeadmin.service.d/short-lived.conf"
     done
-    ip -n "$net" link set lo up
-    ip -n "$net" link set br0 address 02:00:00:00:00:fe
     start_hosts
-    logged join.log on node1 safekit cluster join 10.1.0.2 \
-        "$(on node2 safekit cluster invite | sed -n 's/.* cluster join 10\.1\.0\.2 //p')"
+    join_cluster node2
 }
 before_clean() { kill "${helpers[@]}" 2>/dev/null; }
 
@@ -53,22 +50,12 @@ both() { logged both.log on node1 "$@" && logged both.log on node2 "$@"; }
 put_both() { tee "$work/node1$1" >"$work/node2$1" && chmod "${2:-644}" "$work"/node[12]"$1"; } # file, mode
 client() { outside timeout 20 chroot "$image" env LANG=C.UTF-8 "$@"; }
 optional() { if declare -F "$1_$2" >/dev/null; then "$1_$2"; fi; }
-expect() { # pattern, command
-    local output
-    output=$("${@:2}" 2>&1) || true
-    [[ $(tr -s ' \n' '  ' <<<"$output") =~ $1 ]] || fail "'$1' is not in the output of ${*:2}: $output"
-}
-says() { (expect "$@"); }
 init() { logged "$1.init" on node1 safekit init -m "$@" --yes; } # module, options
 refuses() { # pattern, options of init
     expect "$1" on node1 safekit init -m refused "${@:2}" --yes
     [ ! -e "$work/node1/opt/safekit/modules/refused" ] || fail "init has accepted ${*:2}"
 }
 connection() { tail -n 1 "$work/$1.init"; } # module: the command that init has printed
-edit() { # module, sed script
-    on node1 sed -i "$2" "/opt/safekit/modules/$1/conf/userconfig.xml"
-    logged edit.log on node1 safekit -H '*' -E "$1"
-}
 
 is_farm() { [ "$1" = nginx ]; }
 # The journal is much cheaper to poll than safekit state.
@@ -85,11 +72,6 @@ switch_over() { # module
     logged swap.log on $primary safekit swap -m "$1"
     reaches $secondary "$1" 'PRIM Ready'
     paired "$1"
-}
-cut_power() { # host
-    kill -KILL "$(first "$1" | cut -d ' ' -f 1)"
-    ends "$1"
-    await 60 eval "! ip -n $net link show vb-$1"
 }
 
 start_writer() { # scenario
@@ -135,7 +117,7 @@ survive() { # scenarios
         verify "$name"
     done
     step "power loss of the primary"
-    cut_power node2
+    power_off node2
     primary=node1
     for name; do reaches node1 "$name" 'ALONE Ready|UP Ready' && verify "$name"; done
     step "resync"
@@ -143,7 +125,7 @@ survive() { # scenarios
     for name; do paired "$name"; done
     step "reboot of both"
     both systemd-run --on-active=2 --timer-property=AccuracySec=1s systemctl reboot
-    for name in node1 node2; do await 400 test ! -e "/proc/${machine[$name]}/fd/0" && ends $name; done
+    for name in node1 node2; do await_off $name; done
     for name in node1 node2; do boot $name; done
     for name; do paired "$name" && verify "$name"; done
 }

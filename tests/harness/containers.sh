@@ -1,8 +1,11 @@
 # shellcheck shell=bash
-# Sourced by the trials, from the top of the repository: two Debian hosts with a real systemd, node1
-# (10.1.0.1) and node2 (10.1.0.2), in containers. Clients run at 10.1.0.254, with "outside COMMAND".
+# The back end of hosts.sh with two containers, node1 and node2. Source it from the top of the repository.
+# A power loss kills their processes, but keeps the page cache.
 # Needs root and 2 GB below target/hosts. The hosts' root file system is kept there for the next time,
 # or in TRIAL_ROOT, on the same file system. TRIAL_NSPAWN_OPTIONS are further options for systemd-nspawn.
+# shellcheck source-path=SCRIPTDIR
+. "$(dirname "${BASH_SOURCE[0]}")/hosts.sh"
+deadline=60
 net=safekit-try-$$
 work=$PWD/target/hosts/$$ # The files of this trial.
 image=${TRIAL_ROOT:-$PWD/target/hosts/root}
@@ -10,39 +13,20 @@ declare -A machine=() # The nspawn process of each host.
 background=           # A process of the trial that must not outlive it.
 server=               # Another one, which serves the hosts.
 
-fail() {
-    echo "FAILED: $*" >&2
-    exit 1
-}
-logged() { # file, command: its output is shown only when it fails
-    local log=$work/$1
-    shift
-    "$@" >"$log" 2>&1 || fail "$*"$'\n'"$(tail -n 20 "$log")"
-}
-step() { echo "$(date +%T) $*"; }
-await() { # seconds, command that succeeds in the end
-    local end=$((SECONDS + $1))
-    shift
-    until "$@" >/dev/null 2>&1; do
-        if [ $SECONDS -gt $end ]; then fail "not in time: $*"; fi
-        sleep 0.5
-    done
-}
-
 clean() {
-    local code=$? host one
+    local code=$? host
     if [ -n "$background" ]; then kill "$background" 2>/dev/null || true; fi
     if [ -n "$server" ]; then kill "$server" 2>/dev/null || true; fi
     if declare -F before_clean >/dev/null; then before_clean || true; fi
     for host in "${!machine[@]}"; do
-        one=$(first "$host" 2>/dev/null) || continue
+        init_of "$host" >/dev/null 2>&1 || continue
         if [ $code != 0 ]; then
             echo "---- $host"
             on "$host" timeout 20 safekit status || true
             on "$host" journalctl -q --no-pager -n 60 || true
         fi
-        kill -KILL "${one%% *}" 2>/dev/null || true
-        ends "$host"
+        cut_power "$host" 2>/dev/null || true
+        wait "${machine[$host]}" || true
     done
     for host in node1 node2; do remove_control_groups $host || true; done
     ip netns del "$net"
@@ -63,7 +47,7 @@ remove_control_groups() { # host
         if [ -d "$group" ]; then find "$group" -depth -type d -delete; fi
     done
 }
-boot() { # host
+power_on() { # host
     remove_control_groups "$1"
     (
         for group in $(control_groups "$1"); do
@@ -77,30 +61,20 @@ boot() { # host
             --console=read-only ${TRIAL_NSPAWN_OPTIONS:-} -D "$work/$1" -M "$1" -b
     ) </dev/null >"$work/$1.log" 2>&1 &
     machine[$1]=$!
+}
+await_boot() { # host
     await 30 ip -n "$net" link set "vb-$1" up
     await 180 on "$1" systemctl is-active multi-user.target
 }
-first() { # host: the number of its process 1
-    cat "/proc/${machine[$1]}/task/${machine[$1]}/children"
+init_of() { cut -d ' ' -f 1 "/proc/${machine[$1]}/task/${machine[$1]}/children"; } # host: its process 1
+cut_power() { kill -KILL "$(init_of "$1")"; }
+await_off() { # host, optional timeout. A container also ends when it reboots.
+    await "${2:-400}" test ! -e "/proc/${machine[$1]}/fd/0"
+    wait "${machine[$1]}" || true
+    await eval "! ip -n $net link show vb-$1"
 }
 on() { # host, command
-    local host=$1 one
-    shift
-    one=$(first "$host")
-    nsenter -t "${one%% *}" -a env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/root LANG=C.UTF-8 "$@"
-}
-state() { # host, module, state
-    [ "$(on "$1" safekit state -m "$2")" = "$3" ]
-}
-well() { # host
-    on "$1" safekit status | grep -qx "All is well."
-}
-ends() { # host
-    wait "${machine[$1]}" || true
-}
-
-outside() { # command: runs on a client machine
-    ip netns exec "$net" "$@"
+    nsenter -t "$(init_of "$1")" -a env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/root LANG=C.UTF-8 "${@:2}"
 }
 
 # The applications are installed and enabled. The packages stay in apt's cache, for reinstalling.
@@ -125,12 +99,9 @@ copy_image() { # directory
 make_hosts() { # services, older package, newer package
     local number root service
     mkdir -p "$work"
-    ip netns add "$net"
+    make_network
     trap clean EXIT
     root_file_system
-    ip -n "$net" link add br0 type bridge
-    ip -n "$net" link set br0 up
-    ip -n "$net" addr add 10.1.0.254/24 dev br0
     for number in 1 2; do
         root=$work/node$number
         copy_image "$root"
@@ -179,7 +150,6 @@ start_hosts() {
     local each
     for each in node1 node2; do
         boot $each
-        logged apt.log on $each apt-get install -y /root/old.deb
-        on $each systemctl is-active --quiet safeadmin || fail "safeadmin does not run on $each"
+        install_safekit $each "$work/$each/root/old.deb"
     done
 }

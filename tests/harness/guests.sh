@@ -1,12 +1,14 @@
 # shellcheck shell=bash
-# Guests with their own kernel (User-Mode Linux) and systemd: node1 at 10.1.0.1, up to node3. They share a
-# network namespace without a route out, in which clients run at 10.1.0.254 with "outside COMMAND".
+# The back end of hosts.sh with up to three guests. Each has its own kernel (User-Mode Linux), so a power
+# loss also loses its page cache.
 #
 #   guest_packages=nginx guest_hook=$vms/my-hook guest_kernel_arguments=audit=1    # optional; see build-image
 #   start_guests 13 safekit.deb node1 node2
 #   on node1 safekit status
 #
 # When the script exits, everything is removed except the logs in $work.
+# shellcheck source-path=SCRIPTDIR
+. "$(dirname "${BASH_SOURCE[0]}")/hosts.sh"
 vms=$(readlink -f "$(dirname "${BASH_SOURCE[0]}")/../vms")
 : "${guest_packages:=}" "${guest_hook:=}" "${guest_kernel_arguments:=}" "${guest_memory:=1G}"
 deadline=${VMS_DEADLINE:-600} # Seconds that any condition or command may take.
@@ -15,30 +17,9 @@ sockets=/run/$net # The path of a socket must be short.
 work=${vms%/tests/vms}/target/vms/$(date +%Y%m%d-%H%M%S)-$$
 guests=()
 
-step() { echo "$(date +%T) $*"; }
-fail() {
-    echo "FAILED: $*" >&2
-    exit 1
-}
-logged() { # file, command: its output is shown only when it fails
-    "${@:2}" >>"$work/$1" 2>&1 || fail "${*:2}"$'\n'"$(tail -n 20 "$work/$1")"
-}
-await() { # command that succeeds in the end
-    local end=$((SECONDS + deadline))
-    until "$@" >"$work/await.log" 2>&1; do
-        if [ $SECONDS -ge $end ]; then fail "not within $deadline s: $*"$'\n'"$(cat "$work/await.log")"; fi
-        sleep 1
-    done
-}
-
-address_of() { echo "10.1.0.${1#node}"; }
-outside() { nsenter --net="/run/netns/$net" "$@"; }
 on() { # guest, command
     local words=("${@:2}")
     outside timeout --foreground "$deadline" ssh -F "$work/ssh_config" "$(address_of "$1")" "${words[*]@Q}"
-}
-put() { # guest, file: writes the standard input to it
-    on "$1" dd of="$2" bs=1M status=none
 }
 disconnect() { # guest: closes the shared ssh connection, which would not notice a reset
     ssh -F "$work/ssh_config" -O exit "$(address_of "$1")" 2>/dev/null || true
@@ -75,8 +56,7 @@ pause() { kill -STOP "$(kernel_of "$1")"; }
 resume() { kill -CONT "$(kernel_of "$1")"; }
 is_off() { ! grep -qsF "$work" "/proc/$(<"$work/$1.pid")/cmdline"; }
 cut_power() { is_off "$1" || kill -KILL "$(init_of "$1")"; }
-power_off() { # guest: its page cache is lost
-    cut_power "$1"
+await_off() { # guest
     await is_off "$1"
     disconnect "$1"
 }
@@ -90,11 +70,7 @@ await_boot() { # guest
 
 unplug() { ip -n "$net" link set "$1" nomaster; } # The guest keeps its carrier, as when a switch fails.
 plug_in() { ip -n "$net" link set "$1" master br0 up; }
-make_network() {
-    ip netns add "$net"
-    ip -n "$net" link set lo up
-    ip -n "$net" link add br0 address 02:00:00:00:00:fe up type bridge
-    ip -n "$net" addr add 10.1.0.254/24 dev br0
+configure_ssh() {
     cat >"$work/ssh_config" <<END
 User root
 IdentityFile "$image/ssh-key"
@@ -110,11 +86,6 @@ ControlPath $sockets/%h
 ControlPersist yes
 END
 }
-install_safekit() { # guest, package
-    put "$1" /root/safekit.deb <"$2"
-    logged "$1.log" on "$1" apt-get install -y /root/safekit.deb
-    on "$1" systemctl is-active --quiet safeadmin || fail "safeadmin does not run on $1"
-}
 boot_guests() { # release, guests
     local guest
     image=$("$vms/build-image" "$1" "$guest_packages" "$guest_hook")
@@ -122,6 +93,7 @@ boot_guests() { # release, guests
     trap remove_guests EXIT
     cp "$vms/start-kernel" "$work"
     make_network
+    configure_ssh
     for guest in "${@:2}"; do
         cp --sparse=always "$image/disk.img" "$work/$guest.img"
         ip -n "$net" tuntap add "$guest" mode tap

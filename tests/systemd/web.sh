@@ -7,7 +7,6 @@ before_clean() {
     if [ -n "$prober" ]; then kill "$prober" 2>/dev/null; fi
 }
 
-address_of() { echo "10.1.0.${1#node}"; }
 web_process() { # host: 0 without one
     on "$1" systemctl show --value -p MainPID safewebserver
 }

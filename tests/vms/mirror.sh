@@ -16,7 +16,7 @@ has_vip() { on "$1" ip -o address show to "$vip" | grep .; }
 is_protected() {
     local status
     status=$(on "$primary" safekit status) || true
-    echo "$status" | tee -a "$work/safekit.log"
+    echo "$status" | tee -a "$work/commands.log"
     [[ $status = *'safe on both nodes'*'arbiter node3, working'* && $status != *', critical;'* ]]
 }
 lock_is_free() { on "$secondary" safekit state -v -m db | grep 'arbiter\.lock .*free'; }
@@ -42,15 +42,12 @@ configure_heart() { # elements to put into <heart>, besides the heartbeat
     on "$primary" sed -i "/<heart[ >]/,/<\/heart>/c $heart" "$module/conf/userconfig.xml"
     logged safekit.log on "$primary" safekit -H node1,node2 -E db
 }
-invitation_of() { # guest
-    on "$1" safekit cluster invite | sed -n "s/.* cluster join $(address_of "$1") //p"
-}
 create_mirror() {
     step "creating the mirror"
     on node2 find /srv/postgresql -mindepth 1 -delete
     logged safekit.log on node1 safekit init postgresql.safe -m db --node 10.1.0.2 --code "$(invitation_of node2)" \
         --ip "$vip" --directory /srv/postgresql --source node1 --yes
-    logged safekit.log on node1 safekit cluster join 10.1.0.3 "$(invitation_of node3)"
+    join_cluster node3
     on node1 sed -i 's/polltimer="[^"]*"/polltimer="30s"/' "$module/conf/userconfig.xml"
     configure_heart ''
     logged safekit.log on node1 safekit prim -m db

@@ -60,7 +60,7 @@ END
     logged swap.log on "$primary" safekit swap -m kvm
     await 200 on "$host" test -e /run/held
     if [ "$2" = 'virsh resume' ]; then primary=$host verify kvm; fi
-    cut_power "$host"
+    power_off "$host"
     rm "$work/$host/usr/local/bin/$program"
     boot "$host"
     paired kvm && verify kvm
@@ -82,7 +82,7 @@ kvm_faults() {
     for command in 'virsh restore' 'rm -f /srv/vms' 'sync /srv/vms' 'virsh resume'; do lose_power_after secondary "$command"; done
     for ((round = 2; round <= ${KVM_POWER_LOSSES:-10}; round++)); do
         step "power loss $round"
-        cut_power "$primary"
+        power_off "$primary"
         reaches "$secondary" kvm ALONE
         boot "$primary"
         paired kvm && verify kvm
