@@ -3,6 +3,7 @@ package safekit.core.web;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.HostAddress;
@@ -48,7 +49,12 @@ public record CertificateFacts(
         return hosts.stream().filter(host -> !covers(host)).toList();
     }
 
-    /** The one spelling of a DNS name, wildcard or IP address; null if the text is none. */
+    /** The {@link #normalize}d hosts, without those that are no name or address. */
+    public static List<String> normalizeAll(List<String> hosts) {
+        return hosts.stream().map(CertificateFacts::normalize).filter(Objects::nonNull).toList();
+    }
+
+    /** The canonical spelling of a DNS name, wildcard or IP address; null if the text is none. */
     public static @Nullable String normalize(String host) {
         String text = host.strip().toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
         boolean wildcard = text.startsWith("*.");

@@ -7,6 +7,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import safekit.linux.concurrent.Deadline;
 
 /** Tries the addresses of a host in turn. Java's own clients try only the first. */
 public final class EachAddress {
@@ -30,10 +31,10 @@ public final class EachAddress {
      */
     public static <T> T connect(List<InetAddress> addresses, Duration timeout, Attempt<T> attempt)
             throws IOException {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        Deadline deadline = Deadline.after(timeout);
         var failures = new ArrayList<IOException>();
         for (int index = 0; index < addresses.size(); index++) {
-            long leftMillis = Math.ceilDiv(deadline - System.nanoTime(), 1_000_000L);
+            long leftMillis = Math.ceilDiv(deadline.remainingNanos(), 1_000_000L);
             long share = leftMillis / Math.min(addresses.size() - index, MAX_SHARES);
             // The previous attempt may have used up the time after it had connected.
             share = Math.max(share, timeout.toMillis() / addresses.size());
@@ -45,10 +46,7 @@ public final class EachAddress {
             }
         }
         throw failures.stream()
-                .filter(
-                        each ->
-                                !(each instanceof SocketException
-                                        || each instanceof SocketTimeoutException))
+                .filter(e -> !(e instanceof SocketException || e instanceof SocketTimeoutException))
                 .findFirst()
                 .orElse(failures.getFirst());
     }

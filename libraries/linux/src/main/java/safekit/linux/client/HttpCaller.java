@@ -2,7 +2,6 @@ package safekit.linux.client;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
+import safekit.linux.concurrent.Interrupts;
 
 /**
  * Sends HTTP/1.1 requests to the first address of the server, or of the proxy, that accepts a
@@ -88,16 +88,15 @@ public final class HttpCaller implements AutoCloseable {
     private HttpResponse<InputStream> exchange(HttpClient.Builder builder, HttpRequest request)
             throws ConnectException, HttpConnectTimeoutException {
         close();
-        client = builder.version(HttpClient.Version.HTTP_1_1).build();
+        HttpClient opened = builder.version(HttpClient.Version.HTTP_1_1).build();
+        client = opened;
+        var body = HttpResponse.BodyHandlers.ofInputStream();
         try {
-            return client.send(request, HttpResponse.BodyHandlers.ofInputStream());
+            return Interrupts.orFail("a response", () -> opened.send(request, body));
         } catch (ConnectException | HttpConnectTimeoutException e) {
             throw e;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new UncheckedIOException(new InterruptedIOException("interrupted"));
         }
     }
 

@@ -17,12 +17,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Threads;
 
 /**
  * Sends small HTTP requests to one server over a connection that stays open. A failed request
@@ -35,7 +36,7 @@ public final class KeptConnection implements AutoCloseable {
     }
 
     private static final int MAX_BODY_BYTES = 1 << 20;
-    private static final long LOOKUP_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final Duration LOOKUP_INTERVAL = Duration.ofMinutes(1);
 
     private final URI server;
     private final @Nullable URI proxy;
@@ -43,7 +44,7 @@ public final class KeptConnection implements AutoCloseable {
     private final String host;
     private volatile List<InetAddress> addresses = List.of();
     private @Nullable Future<?> lookup;
-    private long lookedUpAt;
+    private Deadline nextLookup = Deadline.never();
     private int failures;
     private @Nullable Open open;
 
@@ -75,15 +76,8 @@ public final class KeptConnection implements AutoCloseable {
             if (open == null) {
                 open = connect();
             }
-            HttpResponse<byte[]> response =
-                    await(
-                            open.client()
-                                    .sendAsync(
-                                            proxy == null
-                                                    ? HttpCaller.to(open.address(), request)
-                                                    : request,
-                                            body),
-                            limit);
+            HttpRequest routed = proxy == null ? HttpCaller.to(open.address(), request) : request;
+            HttpResponse<byte[]> response = await(open.client().sendAsync(routed, body), limit);
             if (response.statusCode() >= 500) {
                 leaveAddress();
             }
@@ -101,13 +95,11 @@ public final class KeptConnection implements AutoCloseable {
 
     /** The addresses of a cloud service change, so they are refreshed before they are needed. */
     private void lookUp() throws IOException {
-        if (lookup == null
-                || (lookup.isDone()
-                        && (open == null || System.nanoTime() - lookedUpAt > LOOKUP_NANOS))) {
-            lookedUpAt = System.nanoTime();
-            var task = new FutureTask<>(() -> addresses = List.of(InetAddress.getAllByName(host)));
-            Thread.ofPlatform().daemon().name("lookup of " + host).start(task);
-            lookup = task;
+        if (lookup == null || (lookup.isDone() && (open == null || nextLookup.hasPassed()))) {
+            nextLookup = Deadline.after(LOOKUP_INTERVAL);
+            lookup =
+                    Threads.call(
+                            "lookup", () -> addresses = List.of(InetAddress.getAllByName(host)));
         }
         if (addresses.isEmpty()) {
             var _ = await(lookup, timeout.multipliedBy(2));
@@ -120,15 +112,11 @@ public final class KeptConnection implements AutoCloseable {
         HttpClient.Builder builder =
                 HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
-                        .proxy(
-                                proxy == null
-                                        ? HttpClient.Builder.NO_PROXY
-                                        : ProxySelector.of(
-                                                new InetSocketAddress(
-                                                        address,
-                                                        proxy.getPort() < 0
-                                                                ? 80
-                                                                : proxy.getPort())));
+                        .proxy(HttpClient.Builder.NO_PROXY);
+        if (proxy != null) {
+            int port = proxy.getPort() < 0 ? 80 : proxy.getPort();
+            builder.proxy(ProxySelector.of(new InetSocketAddress(address, port)));
+        }
         if (server.getScheme().equals("https")) {
             SSLContext tls = systemTrust();
             builder.sslContext(tls);

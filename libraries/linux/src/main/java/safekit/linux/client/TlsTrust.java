@@ -1,7 +1,9 @@
 package safekit.linux.client;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -9,13 +11,17 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
-/** Finds the CAs of the system, and creates TLS contexts for clients. */
+/** Reads certificates, finds the CAs of the system, and sets up TLS for clients. */
 public final class TlsTrust {
     /** Of Debian, of Red Hat and Fedora in the current and the former place, and of SUSE. */
     private static final List<String> BUNDLES =
@@ -26,6 +32,14 @@ public final class TlsTrust {
                     "etc/ssl/ca-bundle.pem");
 
     private TlsTrust() {}
+
+    /** Decodes any number of certificates in PEM, DER or PKCS #7. */
+    public static List<X509Certificate> certificates(byte[] encoded) throws CertificateException {
+        var factory = CertificateFactory.getInstance("X.509");
+        return factory.generateCertificates(new ByteArrayInputStream(encoded)).stream()
+                .map(X509Certificate.class::cast)
+                .toList();
+    }
 
     /**
      * Reads the system's bundle each time. Java's own list lacks the CAs that an administrator has
@@ -39,9 +53,8 @@ public final class TlsTrust {
         for (String each : BUNDLES) {
             Path bundle = root.resolve(each);
             if (Files.isReadable(bundle) && Files.size(bundle) > 0) {
-                try (InputStream in = Files.newInputStream(bundle)) {
-                    return List.copyOf(
-                            CertificateFactory.getInstance("X.509").generateCertificates(in));
+                try {
+                    return List.copyOf(certificates(Files.readAllBytes(bundle)));
                 } catch (CertificateException e) {
                     throw new IOException(
                             bundle + " is not a file of CA certificates: " + e.getMessage(), e);
@@ -66,5 +79,30 @@ public final class TlsTrust {
         var context = SSLContext.getInstance("TLS");
         context.init(null, managers.getTrustManagers(), null);
         return context;
+    }
+
+    /** A context that trusts the CAs in this PEM text, or those of the system if it is empty. */
+    public static SSLContext context(String pem) throws IOException {
+        try {
+            byte[] encoded = pem.getBytes(StandardCharsets.UTF_8);
+            return context(pem.isEmpty() ? systemCas() : certificates(encoded));
+        } catch (GeneralSecurityException e) {
+            throw new IOException("the CA certificates cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Starts TLS on an open connection. The server must prove that it is this host.
+     *
+     * @param nameRules how the certificate is matched against the name: HTTPS or LDAPS
+     */
+    public static Socket handshake(SSLSocketFactory tls, Socket open, String host, String nameRules)
+            throws IOException {
+        var socket = (SSLSocket) tls.createSocket(open, host, open.getPort(), true);
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm(nameRules);
+        socket.setSSLParameters(parameters);
+        socket.startHandshake();
+        return socket;
     }
 }

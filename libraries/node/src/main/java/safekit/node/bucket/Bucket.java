@@ -146,13 +146,8 @@ public final class Bucket implements AutoCloseable {
             } catch (UncheckedIOException e) {
                 if (connection.hasTriedAllAddresses()) {
                     String via = access.proxy().isEmpty() ? "" : " through " + access.proxy();
-                    throw new IOException(
-                            "%s%s: %s"
-                                    .formatted(
-                                            access,
-                                            via,
-                                            Objects.requireNonNull(e.getCause()).getMessage()),
-                            e);
+                    String cause = Objects.requireNonNull(e.getCause()).getMessage();
+                    throw new IOException(access + via + ": " + cause, e);
                 }
             }
         }

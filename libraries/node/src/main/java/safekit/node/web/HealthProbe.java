@@ -1,11 +1,12 @@
 package safekit.node.web;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.Substate;
+import safekit.linux.concurrent.Deadline;
 import safekit.node.web.ModuleSight.Shown;
 
 /**
@@ -17,13 +18,13 @@ final class HealthProbe implements Page {
     static final String ROOT = "/var/modules/";
     private static final String FILE = "/ready.txt";
 
-    /** An answer of the module is used again for so long, however many clients ask. */
-    private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** How long a module's state is cached, however many clients ask. */
+    private static final Duration MAX_AGE = Duration.ofMillis(100);
 
     private final ModuleSight sight;
     private final Map<String, Seen> seen = new ConcurrentHashMap<>();
 
-    private record Seen(long at, Shown shown) {}
+    private record Seen(Deadline expiry, Shown shown) {}
 
     HealthProbe(ModuleSight sight) {
         this.sight = sight;
@@ -48,14 +49,14 @@ final class HealthProbe implements Page {
 
     private @Nullable Shown look(String module) throws IOException {
         Seen last = seen.get(module);
-        if (last != null && System.nanoTime() - last.at < FRESH_NANOS) {
+        if (last != null && !last.expiry.hasPassed()) {
             return last.shown;
         }
         Shown shown = sight.shown(module);
         if (shown == null) { // Names that a client invents are not kept.
             seen.remove(module);
         } else {
-            seen.put(module, new Seen(System.nanoTime(), shown));
+            seen.put(module, new Seen(Deadline.after(MAX_AGE), shown));
         }
         return shown;
     }

@@ -4,7 +4,6 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -15,12 +14,15 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import safekit.linux.concurrent.Interrupts;
 
 /**
  * Passes plain HTTP requests to the web service's loopback port, and streams the responses back. It
@@ -33,7 +35,6 @@ final class HttpRelay implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(HttpRelay.class.getName());
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
     private static final int BUFFER_BYTES = 8192;
-    private static final int BAD_REQUEST = 400;
     private static final Set<Integer> WITHOUT_BODY = Set.of(204, 304);
 
     /** Headers that describe one connection, or that only the relay may set. */
@@ -77,7 +78,7 @@ final class HttpRelay implements AutoCloseable {
         try {
             request = request(exchange, target);
         } catch (IllegalArgumentException invalid) {
-            Page.Answer.plain(BAD_REQUEST, "The request has an invalid method or header.\n")
+            Page.Answer.plain(Page.BAD_REQUEST, "The request has an invalid method or header.\n")
                     .send(exchange);
             return null;
         }
@@ -85,7 +86,8 @@ final class HttpRelay implements AutoCloseable {
             return BUSY;
         }
         try {
-            HttpResponse<InputStream> response = send(request);
+            HttpResponse<InputStream> response =
+                    Interrupts.orFail("the relay", () -> send(request));
             if (response == null) {
                 return WebRoute.NOT_RUNNING;
             }
@@ -102,12 +104,7 @@ final class HttpRelay implements AutoCloseable {
                 HttpRequest.newBuilder(URI.create(url))
                         .method(exchange.getRequestMethod(), body(exchange));
         Headers headers = exchange.getRequestHeaders();
-        headers.forEach(
-                (name, values) -> {
-                    if (isPassed(name)) {
-                        values.forEach(value -> request.header(name, value));
-                    }
-                });
+        passHeaders(headers, request::header);
         for (String host : headers.getOrDefault("Host", List.of())) {
             request.header("X-Forwarded-Host", host);
         }
@@ -116,6 +113,14 @@ final class HttpRelay implements AutoCloseable {
                         "X-Forwarded-For",
                         WebEntrance.literal(exchange.getRemoteAddress().getAddress()))
                 .build();
+    }
+
+    private static void passHeaders(Map<String, List<String>> from, BiConsumer<String, String> to) {
+        for (var header : from.entrySet()) {
+            if (isPassed(header.getKey())) {
+                header.getValue().forEach(value -> to.accept(header.getKey(), value));
+            }
+        }
     }
 
     private static boolean isPassed(String header) {
@@ -137,16 +142,14 @@ final class HttpRelay implements AutoCloseable {
     }
 
     /** Returns null if the service does not answer. */
-    private @Nullable HttpResponse<InputStream> send(HttpRequest request) throws IOException {
+    private @Nullable HttpResponse<InputStream> send(HttpRequest request)
+            throws InterruptedException {
         try {
             return client.send(request, HttpResponse.BodyHandlers.ofInputStream());
         } catch (IOException failure) {
             // Clients can cause this by ending an upload, so it must not fill the log.
             LOG.log(System.Logger.Level.DEBUG, "a relayed request failed: {0}", failure);
             return null;
-        } catch (InterruptedException ended) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the relay was interrupted");
         }
     }
 
@@ -158,26 +161,17 @@ final class HttpRelay implements AutoCloseable {
             throws IOException {
         try (InputStream body = response.body()) {
             Headers headers = exchange.getResponseHeaders();
-            response.headers()
-                    .map()
-                    .forEach(
-                            (name, values) -> {
-                                if (isPassed(name)) {
-                                    values.forEach(value -> headers.add(name, value));
-                                }
-                            });
+            passHeaders(response.headers().map(), headers::add);
             // An idle connection would count against the server's limit.
             headers.set("Connection", "close");
+            int status = response.statusCode();
             long length = response.headers().firstValueAsLong("Content-Length").orElse(-1);
             if (length == 0
                     || exchange.getRequestMethod().equals("HEAD")
-                    || WITHOUT_BODY.contains(response.statusCode())) {
-                timed(() -> exchange.sendResponseHeaders(response.statusCode(), -1));
+                    || WITHOUT_BODY.contains(status)) {
+                timed(() -> exchange.sendResponseHeaders(status, -1));
             } else {
-                timed(
-                        () ->
-                                exchange.sendResponseHeaders(
-                                        response.statusCode(), Math.max(0, length)));
+                timed(() -> exchange.sendResponseHeaders(status, Math.max(0, length)));
                 copy(body, exchange.getResponseBody());
             }
             timed(exchange::close);

@@ -7,10 +7,10 @@ import safekit.node.local.Answer;
 
 /**
  * Answers {@code /safekit/mosaic.html}, the test page of a farm. Each of its many frames fetches
- * {@code /safekit/mosaic-tile} through the virtual address, and shows the name and colour of the
+ * {@code /safekit/mosaic-tile} through the virtual IP address, and shows the name and colour of the
  * node that answered. Thread-safe.
  */
-final class Mosaic implements Page {
+record Mosaic(Path file, ModuleSight sight, HealthProbe probe) implements Page {
     static final String ROOT = "/safekit/";
     private static final String MODULE = "module=";
 
@@ -22,21 +22,10 @@ final class Mosaic implements Page {
     /** The golden ratio keeps the colors of neighboring nodes far apart. */
     private static final double HUE_STEP = HUES * 0.618;
 
-    private final Path page;
-    private final ModuleSight sight;
-    private final HealthProbe probe;
-
-    /** Serves the page from this file. */
-    Mosaic(Path page, ModuleSight sight, HealthProbe probe) {
-        this.page = page;
-        this.sight = sight;
-        this.probe = probe;
-    }
-
     @Override
     public Answer answer(String path, String query) throws IOException {
         return switch (path) {
-            case ROOT + "mosaic.html" -> Answer.html(Files.readString(page));
+            case ROOT + "mosaic.html" -> Answer.html(Files.readString(file));
             case ROOT + "mosaic-tile" -> Answer.html(tile(module(query)));
             default -> Answer.plain(NOT_FOUND, "NOT FOUND");
         };

@@ -11,6 +11,7 @@ import java.util.Map;
 @FunctionalInterface
 interface Page extends HttpHandler {
     int OK = 200;
+    int BAD_REQUEST = 400;
     int NOT_FOUND = 404;
     int NOT_ALLOWED = 405;
 
@@ -40,8 +41,7 @@ interface Page extends HttpHandler {
                 Headers sent = exchange.getResponseHeaders();
                 sent.set("Content-Type", type);
                 sent.set("Cache-Control", "no-store");
-                // In a farm each new connection can reach another node, so each request gets its
-                // own.
+                // One connection per request: in a farm, each can reach another node.
                 sent.set("Connection", "close");
                 headers.forEach(sent::set);
                 exchange.sendResponseHeaders(status, head ? -1 : body.length);

@@ -5,11 +5,11 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import safekit.linux.concurrent.Threads;
 
 /**
  * Serves the public pages on all addresses of this machine. While the port is taken, it tries
@@ -22,14 +22,13 @@ public final class PublicPages implements AutoCloseable {
     public static final String START_EPOCH = "X-Start-Epoch";
 
     private static final System.Logger LOG = System.getLogger(PublicPages.class.getName());
-    private static final int WAITING = 64;
+    private static final int BACKLOG = 64;
     private static final int RETRY_SECONDS = 2;
 
     static {
-        // Limits of the JDK's server, in seconds and numbers. A limit on the response time would
-        // end
-        // relayed event streams: the relay limits each write, and a page fits into the send buffer.
-        System.setProperty("sun.net.httpserver.maxReqTime", "5");
+        // Limits of the JDK's server. A limit on the response time would end relayed event
+        // streams. Instead the relay limits each write, and a page fits into the send buffer.
+        System.setProperty("sun.net.httpserver.maxReqTime", "5"); // seconds
         System.setProperty("sun.net.httpserver.maxReqHeaderSize", "32768");
         System.setProperty("jdk.httpserver.maxConnections", "500");
     }
@@ -38,18 +37,17 @@ public final class PublicPages implements AutoCloseable {
     private final HealthProbe probe;
     private final Mosaic mosaic;
     private final WebEntrance entrance;
-    private final ScheduledThreadPoolExecutor later =
-            new ScheduledThreadPoolExecutor(
-                    1, Thread.ofPlatform().name("public pages").daemon().factory());
+    private final ScheduledThreadPoolExecutor timer =
+            new ScheduledThreadPoolExecutor(1, Threads.factory("public pages"));
     private @Nullable HttpServer server;
-    private boolean told;
+    private boolean failureLogged;
 
     private PublicPages(int port, Path htdocs, ModuleSight sight, Supplier<WebRoute> route) {
         this.port = port;
         probe = new HealthProbe(sight);
         mosaic = new Mosaic(htdocs.resolve("mosaic.html"), sight, probe);
-        entrance = new WebEntrance(route, later);
-        later.setRemoveOnCancelPolicy(true);
+        entrance = new WebEntrance(route, timer);
+        timer.setRemoveOnCancelPolicy(true);
     }
 
     /**
@@ -67,26 +65,24 @@ public final class PublicPages implements AutoCloseable {
     }
 
     private synchronized void listen() {
-        if (later.isShutdown()) {
+        if (timer.isShutdown()) {
             return;
         }
         try {
-            HttpServer opened = HttpServer.create(new InetSocketAddress(port), WAITING);
+            HttpServer opened = HttpServer.create(new InetSocketAddress(port), BACKLOG);
             opened.createContext(HealthProbe.ROOT, probe);
             opened.createContext(Mosaic.ROOT, mosaic);
             opened.createContext("/", entrance);
-            opened.setExecutor(
-                    Executors.newCachedThreadPool(
-                            Thread.ofPlatform().name("page").daemon().factory()));
+            opened.setExecutor(Threads.pool("page"));
             opened.start();
             server = opened;
         } catch (IOException refused) {
-            if (!told) {
+            if (!failureLogged) {
                 String why = refused instanceof BindException ? "it is taken" : "" + refused;
                 LOG.log(System.Logger.Level.ERROR, "port {0} is not served yet: {1}", port, why);
-                told = true;
+                failureLogged = true;
             }
-            var _ = later.schedule(this::listen, RETRY_SECONDS, TimeUnit.SECONDS);
+            var _ = timer.schedule(this::listen, RETRY_SECONDS, TimeUnit.SECONDS);
         }
     }
 
@@ -97,7 +93,7 @@ public final class PublicPages implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        later.shutdownNow();
+        timer.shutdownNow();
         if (server != null) {
             server.stop(0);
         }

@@ -15,7 +15,6 @@ import safekit.node.web.Page.Answer;
 
 /** Answers every path that is not a public page, as the current {@link WebRoute} says. */
 final class WebEntrance implements HttpHandler, AutoCloseable {
-    private static final int BAD_REQUEST = 400;
     private static final int TEMPORARY_REDIRECT = 307;
     private static final int UNAVAILABLE = 503;
 
@@ -35,7 +34,7 @@ final class WebEntrance implements HttpHandler, AutoCloseable {
         // The server routes by the decoded path, and %2F@host/ after an authority names another
         // host.
         if (!exchange.getRequestURI().getRawPath().startsWith("/")) {
-            Answer.plain(BAD_REQUEST, "The path must begin with a slash.\n").send(exchange);
+            Answer.plain(Page.BAD_REQUEST, "The path must begin with a slash.\n").send(exchange);
             return;
         }
         switch (route.get()) {
