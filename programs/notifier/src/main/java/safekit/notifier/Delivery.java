@@ -18,6 +18,8 @@ import safekit.core.diagnostics.notification.Refusals;
 import safekit.core.diagnostics.notification.Spool;
 import safekit.core.diagnostics.notification.Spool.Progress;
 import safekit.core.diagnostics.notification.Target;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Threads;
 
 /**
  * Delivers the queue to one target on a thread of its own: in order, and at least once, because the
@@ -42,7 +44,6 @@ final class Delivery {
     private final Spool.Subscription subscription;
     private final Opener opener;
     private final Semaphore wakeUps = new Semaphore(0);
-    private final Thread thread;
     private volatile @Nullable Wanted wanted;
 
     // Used by the thread only.
@@ -56,8 +57,8 @@ final class Delivery {
     private boolean sendFailed;
     private int refusedVersions;
     private long retryMillis;
-    private long nextAttempt = System.nanoTime();
-    private long nextKeepalive = System.nanoTime();
+    private Deadline nextAttempt = Deadline.after(Duration.ZERO);
+    private Deadline nextKeepalive = Deadline.after(Duration.ZERO);
 
     @FunctionalInterface
     interface Opener {
@@ -72,11 +73,10 @@ final class Delivery {
         this.opener = opener;
         wanted = new Wanted(subscription.target(), node);
         progress = files.progress(subscription);
-        thread = Thread.ofPlatform().name(subscription.target().name()).unstarted(this::run);
     }
 
     void start() {
-        thread.start();
+        Threads.start(name(), this::run);
     }
 
     void wake() {
@@ -97,18 +97,17 @@ final class Delivery {
         wake();
     }
 
-    private void run() {
+    private void run() throws InterruptedException {
         try {
             for (Wanted now = wanted; now != null; now = wanted) {
-                boolean _ = wakeUps.tryAcquire(turn(now), TimeUnit.MILLISECONDS);
+                long waitMillis = turn(now.target(), now.node());
+                boolean _ = wakeUps.tryAcquire(waitMillis, TimeUnit.MILLISECONDS);
                 wakeUps.drainPermits();
             }
             closeChannel();
             files.forget(subscription);
         } catch (IOException e) {
             files.log(name() + ": " + Failures.describe(e));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 
@@ -118,17 +117,14 @@ final class Delivery {
 
     /** Sends at most one message. Returns the milliseconds until there may be more to do. */
     long turn(Target target, String node) {
-        return turn(new Wanted(target, node));
-    }
-
-    private long turn(Wanted now) {
+        var now = new Wanted(target, node);
         if (!now.equals(current)) {
             current = now;
             closeChannel();
             sendFailed = false;
             refusedVersions = 0;
             retryMillis = 0;
-            nextAttempt = System.nanoTime();
+            nextAttempt = Deadline.after(Duration.ZERO);
             rewind();
         }
         long wait;
@@ -156,7 +152,7 @@ final class Delivery {
         SpoolFiles.Backlog backlog = files.read(readThrough, now.target().selection());
         pending.addAll(backlog.events());
         readThrough = backlog.through();
-        long pause = TimeUnit.NANOSECONDS.toMillis(nextAttempt - System.nanoTime());
+        long pause = nextAttempt.remaining().toMillis();
         if (pause > 0) {
             return pause;
         }
@@ -229,7 +225,7 @@ final class Delivery {
 
     private long keepalive(Wanted now, Channel open) throws IOException {
         int seconds = now.target().keepaliveSeconds();
-        long left = TimeUnit.NANOSECONDS.toMillis(nextKeepalive - System.nanoTime());
+        long left = nextKeepalive.remaining().toMillis();
         if (seconds == 0 || left > 0) {
             return seconds == 0 ? IDLE_MILLIS : Math.min(left, seconds * 1000L);
         }
@@ -239,16 +235,16 @@ final class Delivery {
         if (age > MAX_STATUS_AGE.toMillis() || !status.wellApartFromNotifications()) {
             return KEEPALIVE_CHECK_MILLIS;
         }
-        var event =
-                Notification.of(
-                        Notification.KEEPALIVE,
-                        UUID.randomUUID().toString(),
-                        OffsetDateTime.now(ZoneId.systemDefault()),
-                        now.node(),
-                        "All is well");
+        var event = newEvent(Notification.KEEPALIVE, now.node(), "All is well");
         send(open, new Digest(List.of(event), status.problems()));
-        nextKeepalive = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+        nextKeepalive = Deadline.after(Duration.ofSeconds(seconds));
         return 0;
+    }
+
+    /** An event that safenotif creates itself, and that is not in the queue. */
+    static Notification newEvent(String type, String node, String text) {
+        var now = OffsetDateTime.now(ZoneId.systemDefault());
+        return Notification.of(type, UUID.randomUUID().toString(), now, node, text);
     }
 
     private void send(Channel open, Digest message) throws IOException {
@@ -274,7 +270,7 @@ final class Delivery {
         noteError(error);
         retryMillis = Math.clamp(2 * retryMillis, FIRST_RETRY_MILLIS, MAX_RETRY_MILLIS);
         long pause = Math.max(retryMillis, minimumPause.toMillis());
-        nextAttempt = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pause);
+        nextAttempt = Deadline.after(Duration.ofMillis(pause));
         return pause;
     }
 

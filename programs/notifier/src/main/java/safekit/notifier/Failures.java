@@ -11,7 +11,7 @@ import java.util.Objects;
 import javax.net.ssl.SSLException;
 import safekit.core.web.ExternalText;
 
-/** Words the causes of failed deliveries. */
+/** Describes the causes of failed deliveries. */
 final class Failures {
     private Failures() {}
 
@@ -26,7 +26,7 @@ final class Failures {
         return ExternalText.printable(text.strip().replaceAll("\\s+", " "));
     }
 
-    /** A failure to talk to a server, by the most telling of its causes. */
+    /** A failure to talk to a server, described by its most specific cause. */
     static IOException ofServer(String server, Throwable failure) {
         String reason = null;
         Throwable innermost = failure;

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.diagnostics.notification.Digest;
 import safekit.core.diagnostics.notification.Notification;
 import safekit.core.diagnostics.notification.Target;
+import safekit.linux.client.TlsTrust;
+import safekit.linux.concurrent.Deadline;
 
 /** Sends plain text through an SMTP server. */
 final class MailChannel implements Channel {
@@ -37,7 +39,7 @@ final class MailChannel implements Channel {
     private final Set<Address> reached = new LinkedHashSet<>();
 
     private String lastEvent = "";
-    private @Nullable Long deferredSinceNanos;
+    private @Nullable Deadline deferralEnd;
 
     MailChannel(Target.Mail mail, RootPassphrase secrets, Duration timeout) throws IOException {
         this.mail = mail;
@@ -55,7 +57,7 @@ final class MailChannel implements Channel {
             // Otherwise a failed handshake is repeated with Java's default CAs.
             settings.setProperty("mail.smtp.socketFactory.fallback", "false");
             settings.put(
-                    "mail.smtp.ssl.socketFactory", Trust.context(mail.ca()).getSocketFactory());
+                    "mail.smtp.ssl.socketFactory", TlsTrust.context(mail.ca()).getSocketFactory());
         }
         session = Session.getInstance(settings);
     }
@@ -79,7 +81,7 @@ final class MailChannel implements Channel {
             } finally {
                 quit(transport);
             }
-            deferredSinceNanos = null;
+            deferralEnd = null;
             return null;
         } catch (SendFailedException e) {
             if (SmtpConnection.refusesContent(e)) {
@@ -98,7 +100,7 @@ final class MailChannel implements Channel {
             if (!waiting.isEmpty() && mayDefer(last)) {
                 throw new Deferred(refusal);
             }
-            deferredSinceNanos = null;
+            deferralEnd = null;
             return refusal;
         } catch (MessagingException e) {
             throw Failures.ofServer(server, e);
@@ -119,11 +121,10 @@ final class MailChannel implements Channel {
 
     /** A keepalive is not repeated, because the next one replaces it. */
     private boolean mayDefer(Notification last) {
-        if (deferredSinceNanos == null) {
-            deferredSinceNanos = System.nanoTime();
+        if (deferralEnd == null) {
+            deferralEnd = Deadline.after(MAX_DEFERRAL);
         }
-        return System.nanoTime() - deferredSinceNanos < MAX_DEFERRAL.toNanos()
-                && !last.type().equals(Notification.KEEPALIVE);
+        return !deferralEnd.hasPassed() && !last.type().equals(Notification.KEEPALIVE);
     }
 
     private static List<Address> listOf(Address @Nullable [] addresses) {

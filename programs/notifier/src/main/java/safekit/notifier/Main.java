@@ -11,19 +11,17 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.StandardWatchEventKinds;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
-import java.time.OffsetDateTime;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import safekit.core.diagnostics.notification.Digest;
 import safekit.core.diagnostics.notification.Notification;
 import safekit.core.diagnostics.notification.Spool;
 import safekit.core.diagnostics.notification.Target;
+import safekit.linux.concurrent.Threads;
 
 /**
  * The entry point of safenotif. Its arguments are SAFE and SAFEVAR, and for a test {@code --test}
@@ -131,9 +129,7 @@ public final class Main {
             if (names.contains(target.name())) {
                 var late = new Spool.TestResult(target.name(), "the test has timed out");
                 results.add(
-                        CompletableFuture.supplyAsync(
-                                        () -> test(target, settings.node()),
-                                        Thread.ofPlatform().daemon()::start)
+                        Threads.supply("test", () -> test(target, settings.node()))
                                 .completeOnTimeout(late, TEST_TIMEOUT_SECONDS, TimeUnit.SECONDS));
             }
         }
@@ -141,13 +137,8 @@ public final class Main {
     }
 
     private Spool.TestResult test(Target target, String node) {
-        var event =
-                Notification.of(
-                        Notification.TEST,
-                        UUID.randomUUID().toString(),
-                        OffsetDateTime.now(ZoneId.systemDefault()),
-                        node,
-                        "Test of the notification target " + target.name());
+        String text = "Test of the notification target " + target.name();
+        var event = Delivery.newEvent(Notification.TEST, node, text);
         try (Channel channel = open(target)) {
             String refusal = channel.send(new Digest(List.of(event), List.of()));
             return new Spool.TestResult(target.name(), refusal);

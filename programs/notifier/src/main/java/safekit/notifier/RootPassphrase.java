@@ -48,7 +48,7 @@ record RootPassphrase(Path safe, Path var, @Nullable FileChannel handedOver) {
 
     String encrypt(byte[] plain) throws IOException {
         var salt = new byte[SALT_BYTES];
-        Randomness.SOURCE.nextBytes(salt);
+        new SecureRandom().nextBytes(salt);
         var generator = new CMSEnvelopedDataGenerator();
         generator.addRecipientInfoGenerator(
                 new BcPasswordRecipientInfoGenerator(CMSAlgorithm.AES256_CBC, own().toCharArray())
@@ -57,19 +57,11 @@ record RootPassphrase(Path safe, Path var, @Nullable FileChannel handedOver) {
                         .setSaltAndIterationCount(salt, ITERATIONS));
         try {
             var cipher = new BcCMSContentEncryptorBuilder(CMSAlgorithm.AES256_CBC).build();
-            return Pem.format(
-                    LABEL,
-                    generator
-                            .generate(new CMSProcessableByteArray(plain), cipher)
-                            .toASN1Structure()
-                            .getEncoded("DER"));
+            var envelope = generator.generate(new CMSProcessableByteArray(plain), cipher);
+            return Pem.format(LABEL, envelope.toASN1Structure().getEncoded("DER"));
         } catch (CMSException e) {
             throw new IOException("the encryption has failed: " + e.getMessage(), e);
         }
-    }
-
-    private static final class Randomness {
-        static final SecureRandom SOURCE = new SecureRandom();
     }
 
     /** An empty text stands for no secret. */

@@ -2,7 +2,7 @@ package safekit.notifier;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -89,10 +89,7 @@ public final class SafeEnc {
                                 StandardOpenOption.TRUNCATE_EXISTING),
                         PosixFilePermissions.asFileAttribute(
                                 PosixFilePermissions.fromString("rw-------")))) {
-            ByteBuffer left = ByteBuffer.wrap(bytes);
-            while (left.hasRemaining()) {
-                out.write(left);
-            }
+            Channels.newOutputStream(out).write(bytes);
         }
     }
 }

@@ -10,8 +10,6 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
@@ -19,6 +17,7 @@ import org.eclipse.angus.mail.util.WriteTimeoutSocket;
 import org.jspecify.annotations.Nullable;
 import safekit.core.diagnostics.notification.Target;
 import safekit.linux.client.EachAddress;
+import safekit.linux.client.TlsTrust;
 
 /**
  * An SMTP session on a socket of our own, because Angus Mail tries only one address of a server and
@@ -50,17 +49,13 @@ final class SmtpConnection extends SMTPTransport {
     /** Uses the first address whose server greets and, if required, completes the TLS handshake. */
     static SmtpConnection open(Session session, Target.Mail mail, String password, Duration timeout)
             throws IOException, AuthenticationFailedException {
+        int replyMillis = Math.toIntExact(timeout.toMillis());
         SmtpConnection connection =
                 EachAddress.connect(
                         List.of(InetAddress.getAllByName(mail.host())),
                         timeout,
                         (address, millis) -> {
-                            var attempt =
-                                    new SmtpConnection(
-                                            session,
-                                            mail,
-                                            password,
-                                            Math.toIntExact(timeout.toMillis()));
+                            var attempt = new SmtpConnection(session, mail, password, replyMillis);
                             attempt.begin(address, millis);
                             return attempt;
                         });
@@ -88,15 +83,8 @@ final class SmtpConnection extends SMTPTransport {
 
     private Socket secured(Socket plain) throws IOException {
         var factory = (SSLSocketFactory) session.getProperties().get("mail.smtp.ssl.socketFactory");
-        var tls =
-                (SSLSocket)
-                        Objects.requireNonNull(factory)
-                                .createSocket(plain, mail.host(), mail.port(), true);
-        SSLParameters parameters = tls.getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("LDAPS"); // As Angus Mail does for STARTTLS.
-        tls.setSSLParameters(parameters);
-        tls.startHandshake();
-        return tls;
+        // Angus Mail matches names by the same rules after STARTTLS.
+        return TlsTrust.handshake(Objects.requireNonNull(factory), plain, mail.host(), "LDAPS");
     }
 
     @Override

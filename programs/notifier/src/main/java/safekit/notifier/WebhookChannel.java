@@ -22,6 +22,7 @@ import safekit.core.diagnostics.notification.Notification;
 import safekit.core.diagnostics.notification.Refusals;
 import safekit.core.diagnostics.notification.Target.Webhook;
 import safekit.linux.client.HttpCaller;
+import safekit.linux.client.TlsTrust;
 
 /** Posts to a URL as Standard Webhooks 1.0 specifies. Redirects are not followed. */
 final class WebhookChannel implements Channel {
@@ -53,7 +54,7 @@ final class WebhookChannel implements Channel {
                             InetSocketAddress.createUnresolved(
                                     parts[0], Integer.parseInt(parts[1])));
         }
-        client = new HttpCaller(Trust.context(webhook.ca()), CONNECT_TIMEOUT, proxy);
+        client = new HttpCaller(TlsTrust.context(webhook.ca()), CONNECT_TIMEOUT, proxy);
     }
 
     @Override
