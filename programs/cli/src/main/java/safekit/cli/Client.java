@@ -1,7 +1,5 @@
 package safekit.cli;
 
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -13,6 +11,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -26,17 +25,18 @@ import safekit.core.protocol.local.LocalMessage;
 import safekit.core.protocol.local.LocalMessage.Exit;
 import safekit.core.protocol.local.LocalMessage.Output;
 import safekit.core.protocol.local.LocalMessage.Request;
+import safekit.linux.concurrent.Poll;
 
 /**
  * Sends one request to safeadmin and passes on its output and exit code. safeadmin acknowledges
  * each request at once; from then on there is no time limit, because some commands wait.
  */
 final class Client {
-    private static final int SECONDS = 10;
-    private static final int RETRY_MILLIS = 200;
+    private static final int TIMEOUT_SECONDS = 10;
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
 
     /** The longest path of a socket, in bytes, that Java accepts. */
-    private static final int LONGEST_PATH = 106;
+    private static final int MAX_PATH_BYTES = 106;
 
     private final Path socket;
     private final LocalDecoder decoder = new LocalDecoder();
@@ -66,21 +66,18 @@ final class Client {
      * not run or hangs.
      */
     int ask(Request request) throws IOException, NotRunning, InterruptedException {
-        return ask(request, new FileOutputStream(FileDescriptor.out));
+        return ask(request, Terminal.OUT);
     }
 
-    /**
-     * Sends the request as {@link #ask(Request)} does, and writes the command's standard output to
-     * {@code out}.
-     */
+    /** Like {@link #ask(Request)}, and writes the standard output to {@code out}. */
     int ask(Request request, OutputStream out)
             throws IOException, NotRunning, InterruptedException {
         var accepted = new FutureTask<>(() -> handOver(request));
         Thread.ofPlatform().daemon().start(accepted);
-        OutputStream err = new FileOutputStream(FileDescriptor.err);
         try (SocketChannel channel = await(accepted)) {
             return answer(
-                    channel, output -> print(output.bytes(), output.stream() == 1 ? out : err));
+                    channel,
+                    output -> print(output.bytes(), output.stream() == 1 ? out : Terminal.ERR));
         } catch (BadLocalMessage e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -99,12 +96,12 @@ final class Client {
         try {
             to.write(bytes);
         } catch (IOException failed) {
-            // Java tells the cause only in words. In another language it stays an ordinary error.
+            // Java reports the errno only as text, so in another locale this is an ordinary error.
             throw "Broken pipe".equals(failed.getMessage()) ? new ReaderLeft(failed) : failed;
         }
     }
 
-    /** Takes what safeadmin says. */
+    /** Receives the output of a command. */
     @FunctionalInterface
     interface Sink {
         void accept(Output output) throws IOException;
@@ -151,7 +148,7 @@ final class Client {
         String text = CommandText.WAITING_FOR_SAFEADMIN;
         int shown = 0;
         try {
-            for (int left = SECONDS - 1; left >= 0; left--) {
+            for (int left = TIMEOUT_SECONDS - 1; left >= 0; left--) {
                 try {
                     return taken.get(1, TimeUnit.SECONDS);
                 } catch (TimeoutException e) {
@@ -180,7 +177,7 @@ final class Client {
         SocketChannel channel = connect();
         while (channel == null) {
             absent = true;
-            Thread.sleep(RETRY_MILLIS);
+            Poll.sleep(RETRY_INTERVAL);
             channel = connect();
         }
         absent = false;
@@ -224,6 +221,6 @@ final class Client {
 
     /** Whether a socket can have this path at all. */
     private boolean fits() {
-        return socket.toString().getBytes(StandardCharsets.UTF_8).length <= LONGEST_PATH;
+        return socket.toString().getBytes(StandardCharsets.UTF_8).length <= MAX_PATH_BYTES;
     }
 }

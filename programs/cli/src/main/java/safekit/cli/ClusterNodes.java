@@ -1,10 +1,10 @@
 package safekit.cli;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import safekit.api.catalog.UpgradeOperations;
 import safekit.cli.Client.NotRunning;
 import safekit.core.config.upgrade.NodeReport;
@@ -19,36 +19,27 @@ import safekit.core.protocol.local.Refusal;
  * begins while the daemons still run the previous version, which may have no JSON form, so the
  * banner between nodes and the lines of {@code upgrade node} must stay as they are.
  */
-final class ClusterNodes implements UpgradeRun.Nodes {
+record ClusterNodes(Path socket) implements UpgradeRun.Nodes {
     /** The start of the banner before each node's answer. */
     private static final String NODE = "---------------- Server=";
 
     private static final String ERROR = "Error: ";
 
-    private final Supplier<Client> clients;
-
-    /**
-     * @param clients makes a client for each request
-     */
-    ClusterNodes(Supplier<Client> clients) {
-        this.clients = clients;
-    }
-
     @Override
     public List<NodeReport> ask() throws IOException, NotRunning {
-        var said = new ArrayList<Output>();
-        int _ = send("*", said, UpgradeOperations.UPGRADE_NODE.name());
-        List<NodeReport> reports = read(said);
+        var output = new ArrayList<Output>();
+        int _ = send("*", output, UpgradeOperations.UPGRADE_NODE.name());
+        List<NodeReport> reports = read(output);
         if (reports.isEmpty()) {
-            throw new IOException(text(said));
+            throw new IOException(text(output));
         }
         return reports;
     }
 
     @Override
-    public String order(String node, String... words) throws IOException, NotRunning {
-        var said = new ArrayList<Output>();
-        return outcome(send(node, said, words), said);
+    public String execute(String node, String... words) throws IOException, NotRunning {
+        var output = new ArrayList<Output>();
+        return outcome(send(node, output, words), output);
     }
 
     /**
@@ -56,35 +47,35 @@ final class ClusterNodes implements UpgradeRun.Nodes {
      * restarts may end before it has answered, which is no failure: nobody knows yet what became of
      * the command.
      */
-    static String outcome(int code, List<Output> said) throws IOException {
+    static String outcome(int code, List<Output> output) throws IOException {
         if (code == Main.NOT_RUNNING) {
-            throw new IOException(text(said));
+            throw new IOException(text(output));
         }
-        return code == 0 ? "" : text(said);
+        return code == 0 ? "" : text(output);
     }
 
-    private int send(String node, List<Output> said, String... words)
+    private int send(String node, List<Output> output, String... words)
             throws IOException, NotRunning {
         var arguments = new ArrayList<>(List.of(words));
         arguments.add("nodes=" + node);
         arguments.add("text=upgrade run: " + words[0]);
         arguments.add("pid=" + ProcessHandle.current().pid());
-        return clients.get().askNow(new Request("", "/", Map.of(), arguments), said::add);
+        return new Client(socket).askNow(new Request("", "/", Map.of(), arguments), output::add);
     }
 
-    private static String text(List<Output> said) {
+    private static String text(List<Output> output) {
         var text = new StringBuilder();
-        said.forEach(each -> text.append(each.text()));
+        output.forEach(each -> text.append(each.text()));
         return text.toString().replaceAll(NODE + ".*\n", "").replaceFirst("^" + ERROR, "").strip();
     }
 
     /** Splits the output of a command on several nodes into one report for each node. */
-    static List<NodeReport> read(List<Output> said) {
+    static List<NodeReport> read(List<Output> output) {
         var reports = new ArrayList<NodeReport>();
         String node = "";
         var lines = new ArrayList<String>();
         var errors = new StringBuilder();
-        for (Output each : said) {
+        for (Output each : output) {
             for (String line : each.text().lines().toList()) {
                 if (each.stream() == 1 && line.startsWith(NODE)) {
                     add(reports, node, lines, errors);

@@ -1,7 +1,5 @@
 package safekit.cli;
 
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -49,8 +47,6 @@ final class Collector {
     }
 
     private static int relay(Process process) throws IOException, BadLocalMessage {
-        OutputStream out = new FileOutputStream(FileDescriptor.out);
-        OutputStream err = new FileOutputStream(FileDescriptor.err);
         InputStream answers = process.getInputStream();
         var decoder = new LocalDecoder();
         byte[] buffer = new byte[65_536];
@@ -58,13 +54,14 @@ final class Collector {
             decoder.add(ByteBuffer.wrap(buffer, 0, count));
             for (LocalMessage next = decoder.next(); next != null; next = decoder.next()) {
                 if (next instanceof LocalMessage.Output output) {
-                    Client.print(output.bytes(), output.stream() == 1 ? out : err);
+                    Client.print(
+                            output.bytes(), output.stream() == 1 ? Terminal.OUT : Terminal.ERR);
                 } else if (next instanceof LocalMessage.Exit exit) {
                     return exit.code();
                 }
             }
         }
-        process.getErrorStream().transferTo(err);
+        process.getErrorStream().transferTo(Terminal.ERR);
         throw new IOException("the collector ended before its answer");
     }
 }

@@ -19,20 +19,12 @@ import safekit.api.Parameter;
  * Lists what can follow the words of an incomplete command line. The shell picks the candidates
  * that match the word under the cursor, and offers file names if none does.
  */
-final class Completion {
+record Completion(Installation installation, LocalDateTime now) {
     /** The first argument with which {@code private/bin/candidates} calls the command. */
     static final String OPTION = "--candidates";
 
     private static final String NODES = "-H";
     private static final int DAYS = 7;
-
-    private final Installation installation;
-    private final LocalDateTime now;
-
-    Completion(Installation installation, LocalDateTime now) {
-        this.installation = installation;
-        this.now = now;
-    }
 
     Set<String> after(List<String> typed) throws IOException {
         var candidates = new LinkedHashSet<String>();

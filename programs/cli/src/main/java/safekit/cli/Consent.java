@@ -1,9 +1,7 @@
 package safekit.cli;
 
-import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,13 +24,12 @@ final class Consent {
         boolean interrupts =
                 operation.name().equals(DrillOperations.DRILL.name())
                         || (operation.name().equals(BackupOperations.RESTORE.name())
-                                && words.stream()
-                                        .noneMatch(
-                                                word ->
-                                                        word.startsWith(
-                                                                BackupOperations.TARGET.key()
-                                                                        + "=")));
+                                && words.stream().noneMatch(Consent::isTarget));
         return interrupts && !words.contains(YES) && !words.contains(DRY_RUN);
+    }
+
+    private static boolean isTarget(String word) {
+        return word.startsWith(BackupOperations.TARGET.key() + "=");
     }
 
     static int ask(Path socket, Operation<?> operation, Request request)
@@ -50,9 +47,7 @@ final class Consent {
                         : request;
         System.out.print("\nType yes to begin: ");
         System.out.flush();
-        String answer =
-                new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
-                        .readLine();
+        String answer = Terminal.lines(System.in).readLine();
         if (answer == null || !answer.strip().equalsIgnoreCase("yes")) {
             System.out.println("Nothing was changed. In a script, add --yes.");
             return Main.FAILURE;

@@ -1,6 +1,5 @@
 package safekit.cli;
 
-import java.io.Console;
 import java.util.List;
 import safekit.api.Operation;
 import safekit.api.Parameter;
@@ -59,10 +58,7 @@ final class Credentials {
         words.add(BackupOperations.PASSWORD.key() + "=" + password);
     }
 
-    @SuppressWarnings("SystemConsoleNull") // Since Java 25 it is null again without a terminal.
     private static String ask(String prompt) {
-        Console console = Terminal.isInput() ? System.console() : null;
-        char[] typed = console == null ? null : console.readPassword("%s: ", prompt);
-        return typed == null ? "" : new String(typed);
+        return Terminal.isInput() ? Terminal.readSecret(prompt) : "";
     }
 }

@@ -1,11 +1,6 @@
 package safekit.cli;
 
-import java.io.BufferedReader;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -69,7 +64,7 @@ public final class Main {
             }
             code = NOT_RUNNING;
         } catch (Client.ReaderLeft e) {
-            code = FAILURE; // The reader has what it wanted, so there is nothing to tell.
+            code = FAILURE; // The reader has what it wanted, so there is nothing to report.
         } catch (IOException e) {
             System.err.println("Error: " + e.getMessage());
             code = FAILURE;
@@ -113,13 +108,30 @@ public final class Main {
                 if (Help.isAsked(arguments)) {
                     System.out.print(Help.text(arguments));
                 } else if (arguments.getFirst().equals("-p")) {
-                    new Variables(safe, var).print();
+                    printVariables(safe, var);
                 } else {
                     return execute(safe, var, arguments);
                 }
             }
         }
         return 0;
+    }
+
+    /** Prints the shell assignments of {@code safekit -p}. */
+    private static void printVariables(Path safe, Path var) {
+        System.out.printf(
+                "SAFE=\"%s\"%nSAFEVAR=\"%s\"%nSAFEBIN=\"%s\"%nSAFECONF=\"%s\"%n",
+                safe, var, safe.resolve("private/bin"), safe.resolve("private/conf"));
+        String module = System.getenv("SAFEMODULE");
+        if (module != null) {
+            Path active = safe.resolve("private/modules").resolve(module);
+            System.out.printf(
+                    "SAFEMODULE=\"%s\"%nSAFEUSERBIN=\"%s\"%nSAFEUSERCONF=\"%s\"%nSAFEUSERVAR=\"%s\"%n",
+                    module,
+                    active.resolve("bin"),
+                    active.resolve("conf"),
+                    var.resolve("modules").resolve(module));
+        }
     }
 
     private static int execute(Path safe, Path var, List<String> arguments)
@@ -195,11 +207,7 @@ public final class Main {
     private static int ask(Path socket, Operation<?> operation, List<String> words, boolean json)
             throws Client.NotRunning, IOException, InterruptedException {
         if (json && JsonOutput.isNeededFor(operation)) {
-            var out =
-                    new JsonOutput(
-                            operation,
-                            new FileOutputStream(FileDescriptor.out),
-                            new FileOutputStream(FileDescriptor.err));
+            var out = new JsonOutput(operation, Terminal.OUT, Terminal.ERR);
             return out.finish(new Client(socket).ask(request(operation, words), out));
         }
         return new Client(socket).ask(request(operation, words));
@@ -216,7 +224,7 @@ public final class Main {
         }
         var run =
                 new UpgradeRun(
-                        new ClusterNodes(() -> new Client(socket)),
+                        new ClusterNodes(socket),
                         UpgradeRun.Clock.REAL,
                         System.out,
                         System.err,
@@ -224,11 +232,7 @@ public final class Main {
         if (words.getFirst().equals("upgrade plan")) {
             return run.plan(words.contains("output=json"));
         }
-        return run.run(
-                words.contains("yes=on")
-                        ? null
-                        : new BufferedReader(
-                                new InputStreamReader(System.in, Charset.defaultCharset())));
+        return run.run(words.contains("yes=on") ? null : Terminal.lines(System.in));
     }
 
     private static Request request(Operation<?> operation, List<String> words) {

@@ -1,8 +1,6 @@
 package safekit.cli;
 
 import java.io.ByteArrayOutputStream;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -38,11 +36,7 @@ record OtherCluster(
 
     static OtherCluster ofThisProcess(Path safe) {
         return new OtherCluster(
-                safe,
-                System.getenv(),
-                Duration.ofSeconds(60),
-                new FileOutputStream(FileDescriptor.out),
-                new FileOutputStream(FileDescriptor.err));
+                safe, System.getenv(), Duration.ofSeconds(60), Terminal.OUT, Terminal.ERR);
     }
 
     /** Whether this value of {@code -H} names a server of another cluster. */

@@ -4,7 +4,6 @@ import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.Console;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,8 +33,7 @@ final class Questions {
     private static final Set<String> NOT_REPEATED = Set.of("text", "pid", "yes", PASSWORD);
 
     private final Path socket;
-    private final BufferedReader input =
-            new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+    private final BufferedReader input = Terminal.lines(System.in);
     private final SequencedMap<String, String> answers = new LinkedHashMap<>();
     private final boolean terminal =
             Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
@@ -72,13 +70,13 @@ final class Questions {
             throws IOException, Client.NotRunning, InterruptedException {
         String asked = "";
         while (true) {
-            var said = new ByteArrayOutputStream();
+            var output = new ByteArrayOutputStream();
             String typed = "typed=" + String.join(",", answers.keySet());
             var step = new ArrayList<>(List.of("check=on", "asked=" + asked, typed));
             step.addAll(made ? List.of("made=on") : List.of());
             step.addAll(terminal ? List.of("terminal=on") : List.of());
-            int code = new Client(socket).ask(with(request, step), said);
-            String text = said.toString(StandardCharsets.UTF_8);
+            int code = new Client(socket).ask(with(request, step), output);
+            String text = output.toString(StandardCharsets.UTF_8);
             if (code != InitOutcome.ASKS) {
                 System.out.print(text);
                 return code;
@@ -118,7 +116,7 @@ final class Questions {
                 .orElse(null);
     }
 
-    /** The request with the answers, which count more than its options. */
+    /** The request with the answers, which override its options. */
     private Request with(Request request, List<String> more) {
         var words = new ArrayList<>(request.arguments());
         words.removeIf(word -> answers.containsKey(word.split("=", 2)[0]));

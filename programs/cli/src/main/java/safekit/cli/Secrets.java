@@ -4,10 +4,7 @@ import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Operation;
@@ -50,12 +47,8 @@ final class Secrets {
 
     /** The parser also accepts two dashes in place of one. */
     private boolean isSecretOption(String word) {
-        for (Parameter<?> each : options) {
-            if (word.equals(each.option()) || word.equals("-" + each.option())) {
-                return true;
-            }
-        }
-        return false;
+        return options.stream()
+                .anyMatch(each -> word.equals(each.option()) || word.equals("-" + each.option()));
     }
 
     /** An unknown option for an error message, without a password that may be attached to it. */
@@ -104,9 +97,7 @@ final class Secrets {
     String ask(Parameter<?> secret, boolean fromTerminal, InputStream in)
             throws UsageError, IOException {
         if (!fromTerminal) {
-            String line =
-                    new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))
-                            .readLine();
+            String line = Terminal.lines(in).readLine();
             return nonEmpty(secret, line == null ? "" : line.replaceFirst("^\uFEFF", ""));
         }
         Console console = System.console();
@@ -115,9 +106,8 @@ final class Secrets {
                     "%s cannot prompt for the password while its output is redirected; run it without the redirection, or pass the password on standard input"
                             .formatted(operation.name()));
         }
-        char[] first = console.readPassword("New password: ");
-        String password = nonEmpty(secret, first == null ? "" : new String(first));
-        if (!Arrays.equals(first, console.readPassword("Retype the password: "))) {
+        String password = nonEmpty(secret, Terminal.readSecret("New password"));
+        if (!password.equals(Terminal.readSecret("Retype the password"))) {
             throw new UsageError("the passwords do not match; nothing was changed");
         }
         return password;
@@ -128,7 +118,6 @@ final class Secrets {
      * shell's history. Without a terminal each is a line of standard input, in the order of the
      * help.
      */
-    @SuppressWarnings("SystemConsoleNull") // Since Java 25 it is null again without a terminal.
     void askForDashes(List<String> words, boolean fromTerminal, InputStream in)
             throws UsageError, IOException {
         BufferedReader lines = null;
@@ -137,17 +126,10 @@ final class Secrets {
             if (at < 0) {
                 continue;
             }
-            String value;
-            if (fromTerminal) {
-                Console console = System.console();
-                char[] typed = console == null ? null : console.readPassword("%s: ", each.label());
-                value = typed == null ? null : new String(typed);
-            } else {
-                if (lines == null) {
-                    lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
-                }
-                value = lines.readLine();
+            if (lines == null) {
+                lines = Terminal.lines(in);
             }
+            String value = fromTerminal ? Terminal.readSecret(each.label()) : lines.readLine();
             if (value == null || value.isEmpty()) {
                 throw new UsageError(
                         "%s - got no value: type it at the prompt, without redirecting the output, or pass it on standard input"

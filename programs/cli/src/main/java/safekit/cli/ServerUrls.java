@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -88,14 +89,11 @@ final class ServerUrls {
 
     /** The servers, each once and with its port. */
     static List<URI> parse(String list) throws UsageError {
-        var servers = new ArrayList<URI>();
+        var servers = new LinkedHashSet<URI>();
         for (String item : items(list)) {
-            URI server = server(item);
-            if (!servers.contains(server)) {
-                servers.add(server);
-            }
+            servers.add(server(item));
         }
-        return servers;
+        return List.copyOf(servers);
     }
 
     private static URI server(String item) throws UsageError {
@@ -109,13 +107,9 @@ final class ServerUrls {
         }
         String scheme = url.group(1).toLowerCase(Locale.ROOT);
         String usual = scheme.equals("https") ? ":9453" : ":9010";
+        String port = url.group(3) == null ? usual : url.group(3);
         try {
-            var server =
-                    new URI(
-                            scheme
-                                    + "://"
-                                    + url.group(2)
-                                    + (url.group(3) == null ? usual : url.group(3)));
+            var server = new URI(scheme + "://" + url.group(2) + port);
             if (server.getHost() == null || server.getPort() < 1 || server.getPort() > MAX_PORT) {
                 throw noUrl(item);
             }

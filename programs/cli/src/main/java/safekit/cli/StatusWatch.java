@@ -10,6 +10,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import safekit.core.protocol.local.LocalMessage.Request;
+import safekit.linux.concurrent.Poll;
 
 /**
  * Runs {@code status --watch}: repeats the request until the user interrupts it, also across a
@@ -60,7 +61,7 @@ final class StatusWatch {
             if (out.checkError()) {
                 return Main.FAILURE;
             }
-            Thread.sleep(INTERVAL);
+            Poll.sleep(INTERVAL);
         }
     }
 
@@ -68,11 +69,8 @@ final class StatusWatch {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
         try {
-            int _ =
-                    new Client(socket)
-                            .askNow(
-                                    request,
-                                    each -> (each.stream() == 1 ? out : err).write(each.bytes()));
+            Client.Sink sink = each -> (each.stream() == 1 ? out : err).write(each.bytes());
+            int _ = new Client(socket).askNow(request, sink);
             return new Frame(
                     out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
         } catch (Client.NotRunning e) {

@@ -66,7 +66,12 @@ final class Syntax {
     }
 
     @Nullable Parameter<?> option(String name) {
-        for (List<Parameter<?>> options : List.of(declaredOptions, addedOptions)) {
+        return find(name, declaredOptions, addedOptions);
+    }
+
+    static @Nullable Parameter<?> find(
+            String name, List<Parameter<?>> some, List<Parameter<?>> more) {
+        for (List<Parameter<?>> options : List.of(some, more)) {
             for (Parameter<?> each : options) {
                 if (each.option().equals(name)) {
                     return each;

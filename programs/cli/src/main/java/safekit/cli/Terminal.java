@@ -1,5 +1,13 @@
 package safekit.cli;
 
+import java.io.BufferedReader;
+import java.io.Console;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +22,10 @@ import safekit.api.Common;
  */
 record Terminal(boolean canRedraw, boolean canShowProgress, boolean hasColor) {
     static final Terminal NONE = new Terminal(false, false, false);
+
+    // Unlike System.out and System.err, these report a failed write.
+    static final OutputStream OUT = new FileOutputStream(FileDescriptor.out);
+    static final OutputStream ERR = new FileOutputStream(FileDescriptor.err);
 
     static Terminal current() {
         return of(System.getProperty("safekit.terminals", ""), System.getenv());
@@ -46,5 +58,17 @@ record Terminal(boolean canRedraw, boolean canShowProgress, boolean hasColor) {
             words.add(Common.COLOR.key() + "=on");
         }
         return words;
+    }
+
+    static BufferedReader lines(InputStream in) {
+        return new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
+    }
+
+    /** Prompts without echo. Returns an empty text if there is no console or no input. */
+    @SuppressWarnings("SystemConsoleNull") // Since Java 25 it is null again without a terminal.
+    static String readSecret(String prompt) {
+        Console console = System.console();
+        char[] typed = console == null ? null : console.readPassword("%s: ", prompt);
+        return typed == null ? "" : new String(typed);
     }
 }

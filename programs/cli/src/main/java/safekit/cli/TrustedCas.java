@@ -1,13 +1,11 @@
 package safekit.cli;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLContext;
@@ -29,11 +27,7 @@ final class TrustedCas {
         try {
             var trusted = new ArrayList<Certificate>();
             if (!named.isEmpty()) {
-                if (!Files.isReadable(Path.of(named)) || Files.isDirectory(Path.of(named))) {
-                    throw new IOException(
-                            "%s names %s, which is not a readable file".formatted(VARIABLE, named));
-                }
-                trusted.addAll(read(Path.of(named)));
+                trusted.addAll(read(WebClient.namedFile(VARIABLE, named)));
             }
             addIfUsable(safe.resolve("web/conf/cacert.crt"), trusted);
             try {
@@ -62,15 +56,13 @@ final class TrustedCas {
         byte[] bytes = Files.readAllBytes(file);
         var certificates = new ArrayList<Certificate>();
         try {
-            var factory = CertificateFactory.getInstance("X.509");
             for (Pem block : Pem.parse(bytes)) {
                 if (block.label().equals(Pem.CERTIFICATE)) {
-                    certificates.add(
-                            factory.generateCertificate(new ByteArrayInputStream(block.der())));
+                    certificates.addAll(TlsTrust.certificates(block.der()));
                 }
             }
             if (certificates.isEmpty()) {
-                certificates.addAll(factory.generateCertificates(new ByteArrayInputStream(bytes)));
+                certificates.addAll(TlsTrust.certificates(bytes));
             }
         } catch (CertificateException | Pem.Malformed e) {
             throw new IOException(file + " is not a file of CA certificates: " + e.getMessage(), e);

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import safekit.api.catalog.UpgradeOperations;
@@ -23,15 +22,15 @@ import safekit.core.config.upgrade.NodeReport;
 import safekit.core.config.upgrade.Step;
 import safekit.core.config.upgrade.Step.Progress;
 import safekit.core.config.upgrade.Upgrade;
+import safekit.linux.concurrent.Poll;
 
 /**
- * Does {@code safekit upgrade plan} and {@code safekit upgrade run}. It is no part of safeadmin, so
- * it goes on while safeadmin restarts on this node too. Each step follows from what the nodes tell
- * then.
+ * Runs {@code safekit upgrade plan} and {@code safekit upgrade run}. It is not part of safeadmin,
+ * so it continues while safeadmin restarts on this node. Each step is derived from the nodes'
+ * latest reports.
  */
 final class UpgradeRun {
-    private static final int FAILURE = 1;
-    private static final Duration AWAY = Duration.ofSeconds(30);
+    private static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(30);
 
     private final Nodes nodes;
     private final Clock clock;
@@ -44,14 +43,14 @@ final class UpgradeRun {
 
     /** The nodes of the cluster, this one among them. */
     interface Nodes {
-        /** What each node tells of itself. */
+        /** The current report of each node. */
         List<NodeReport> ask() throws IOException, NotRunning;
 
         /**
-         * Gives a command on a node. Returns what went wrong, or an empty text. Throws when there
-         * is no answer, so that the command may have been carried out or not.
+         * Runs a command on a node. Returns its error, or an empty text. Throws when there is no
+         * answer, so that the command may have been carried out or not.
          */
-        String order(String node, String... words) throws IOException, NotRunning;
+        String execute(String node, String... words) throws IOException, NotRunning;
     }
 
     /** Time, which tests let pass faster. */
@@ -65,7 +64,7 @@ final class UpgradeRun {
 
                     @Override
                     public void pass() {
-                        LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+                        Poll.pause(Duration.ofSeconds(1));
                     }
                 };
 
@@ -97,7 +96,7 @@ final class UpgradeRun {
 
     /** Prints what {@link #run} would do. Returns the exit code. */
     int plan(boolean json) throws IOException, NotRunning {
-        look();
+        known = nodes.ask();
         var plan = UpgradePlan.of(known, Upgrade.plan(known, interrupt));
         var printer = new StreamPrinter(out, err);
         if (json) {
@@ -117,19 +116,19 @@ final class UpgradeRun {
      * @param answers where a person answers whether to begin; null when nobody is to be asked
      */
     int run(@Nullable BufferedReader answers) throws IOException, NotRunning {
-        look();
+        known = nodes.ask();
         List<Step> steps = Upgrade.plan(known, interrupt);
         var plan = UpgradePlan.of(known, steps);
         plan.print(new StreamPrinter(out, err));
         if (plan.exitCode() != 0) {
-            return FAILURE;
+            return Main.FAILURE;
         }
         if (steps.size() > 1 && answers != null) {
             out.print("Type yes to begin: ");
             out.flush();
             if (!"yes".equalsIgnoreCase(String.valueOf(answers.readLine()).strip())) {
                 out.println("Nothing is changed. Scripts say: safekit upgrade run --yes");
-                return FAILURE;
+                return Main.FAILURE;
             }
         }
         Map<String, String> before = primaries();
@@ -138,19 +137,22 @@ final class UpgradeRun {
             if (steps.size() > 1) {
                 show(end);
             }
-            primaries()
-                    .forEach(
-                            (module, node) -> {
-                                if (!node.equals(before.getOrDefault(module, node))) {
-                                    out.printf(
-                                            "%1$s is on %2$s now. To move it back: safekit swap -m %1$s%n",
-                                            module, node);
-                                }
-                            });
-            return end.verdict() == Step.Verdict.WELL ? 0 : FAILURE;
+            reportMoves(before);
+            return end.verdict() == Step.Verdict.WELL ? 0 : Main.FAILURE;
         } catch (Failed e) {
             err.println("Error: " + e.getMessage());
-            return FAILURE;
+            return Main.FAILURE;
+        }
+    }
+
+    private void reportMoves(Map<String, String> formerPrimaries) {
+        for (var primary : primaries().entrySet()) {
+            String former = formerPrimaries.get(primary.getKey());
+            if (former != null && !former.equals(primary.getValue())) {
+                out.printf(
+                        "%1$s is on %2$s now. To move it back: safekit swap -m %1$s%n",
+                        primary.getKey(), primary.getValue());
+            }
         }
     }
 
@@ -167,9 +169,9 @@ final class UpgradeRun {
      */
     private Step.End carryOut(Set<String> agreed) throws Failed {
         var done = new HashSet<String>();
-        Set<String> heard = heard();
+        Set<String> reachable = reachable();
         while (true) {
-            awaitAll(heard);
+            awaitAll(reachable);
             Step step = Upgrade.next(known, agreed);
             if (step instanceof Step.End end) {
                 return end;
@@ -177,38 +179,37 @@ final class UpgradeRun {
             if (!(step instanceof Step.Settle) && !done.add(step.text())) {
                 throw failed(step, "it was done already, and something took it back");
             }
-            say(step.text());
-            order(step);
+            log(step.text());
+            execute(step);
             await(step);
         }
     }
 
-    private void order(Step step) throws Failed {
+    private void execute(Step step) throws Failed {
         try {
             String wrong =
                     switch (step) {
                         case Step.Swap swap ->
-                                nodes.order(swap.from(), "swap", "module=" + swap.module());
+                                nodes.execute(swap.from(), "swap", "module=" + swap.module());
                         case Step.Restart restart ->
-                                nodes.order(
+                                nodes.execute(
                                         restart.node(),
                                         UpgradeOperations.UPGRADE_RESTART.name(),
                                         UpgradeOperations.STATES.key()
                                                 + "="
-                                                + NodeReport.states(all(restart.node())));
-                        case Step.Settle ignored -> "";
-                        case Step.End ignored -> "";
+                                                + NodeReport.states(modulesOn(restart.node())));
+                        case Step.Settle _, Step.End _ -> "";
                     };
             if (!wrong.isEmpty()) {
                 throw failed(step, wrong);
             }
         } catch (IOException | NotRunning brokenOff) {
-            // The order may have come or not: what the nodes tell next says so.
-            say("  no answer: " + brokenOff.getMessage());
+            // The nodes' next reports show whether the command has arrived.
+            log("  no answer: " + brokenOff.getMessage());
         }
     }
 
-    private List<NodeReport.Module> all(String node) {
+    private List<NodeReport.Module> modulesOn(String node) {
         return known.stream()
                 .filter(each -> each.node().equals(node))
                 .flatMap(each -> each.modules().stream())
@@ -220,15 +221,15 @@ final class UpgradeRun {
         String last = "";
         long since = clock.nanos();
         while (true) {
-            lookAgain();
+            refreshReports();
             Progress progress = step.progress(known);
             if (progress == Progress.DONE) {
                 return;
             }
-            String now = now();
+            String now = activity();
             if (!last.equals(progress + now)) {
                 if (!now.isEmpty()) {
-                    say("  " + now);
+                    log("  " + now);
                 }
                 last = progress + now;
                 since = clock.nanos();
@@ -242,15 +243,16 @@ final class UpgradeRun {
     /** Waits a little for nodes that answered before. */
     private void awaitAll(Set<String> nodes) {
         long begun = clock.nanos();
-        lookAgain();
-        while (!heard().containsAll(nodes) && clock.nanos() - begun < AWAY.toNanos()) {
+        refreshReports();
+        while (!reachable().containsAll(nodes)
+                && clock.nanos() - begun < RECONNECT_TIMEOUT.toNanos()) {
             clock.pass();
-            lookAgain();
+            refreshReports();
         }
     }
 
-    private String now() {
-        if (heard().isEmpty()) {
+    private String activity() {
+        if (reachable().isEmpty()) {
             return "safeadmin on this node does not answer yet";
         }
         var words = new ArrayList<>(Upgrade.moving(known));
@@ -265,49 +267,37 @@ final class UpgradeRun {
     private Failed failed(Step step, String why) {
         var states = new ArrayList<String>();
         for (NodeReport each : known) {
-            states.add(
-                    "  %s: %s"
-                            .formatted(
-                                    each.node(),
-                                    each.silence().isEmpty()
-                                            ? NodeReport.states(each.modules())
-                                            : each.silence()));
+            String state =
+                    each.silence().isEmpty() ? NodeReport.states(each.modules()) : each.silence();
+            states.add("  " + each.node() + ": " + state);
         }
         return new Failed(
                 "Stopped at \"%s\": %s%n%s%nWhat is wrong: safekit status, and on that node: journalctl -u safeadmin -n 50%nOnce it is repaired, this goes on from here: safekit upgrade run"
                         .formatted(step.text(), why, String.join("\n", states)));
     }
 
-    private void say(String text) {
+    private void log(String text) {
         out.printf("%tT %s%n", LocalTime.now(ZoneId.systemDefault()), text);
     }
 
-    // ---- what the nodes tell
-
-    private void look() throws IOException, NotRunning {
-        known = nodes.ask();
-    }
-
-    /**
-     * Asks all nodes for their reports; when this node's safeadmin is away, all count as silent.
-     */
-    private void lookAgain() {
+    /** While this node's safeadmin is down, all nodes count as unreachable. */
+    private void refreshReports() {
         try {
-            look();
+            known = nodes.ask();
         } catch (IOException | NotRunning away) {
             String why = "safeadmin on this node does not answer: " + away.getMessage();
             known = known.stream().map(each -> NodeReport.silent(each.node(), why)).toList();
         }
     }
 
-    private Set<String> heard() {
+    private Set<String> reachable() {
         return known.stream()
                 .filter(each -> each.silence().isEmpty())
                 .map(NodeReport::node)
                 .collect(Collectors.toSet());
     }
 
-    /** Where each mirror is served. */
+    /** The primary node of each mirror. */
     private Map<String, String> primaries() {
         var found = new TreeMap<String, String>();
         for (NodeReport node : known) {

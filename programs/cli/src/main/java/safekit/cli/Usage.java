@@ -71,7 +71,7 @@ final class Usage {
         List<String> others = new ArrayList<>();
         for (int at = 0; at < arguments.size(); at++) {
             String[] parts = arguments.get(at).split("=", 2);
-            Parameter<?> option = addedOption(parts[0]);
+            Parameter<?> option = Syntax.find(parts[0], syntax.addedOptions(), secrets.options());
             boolean valueFollows = parts.length == 1 && syntax.takesValue(parts[0]);
             if (option == null || (option.type() == Parameter.Type.FLAG && parts.length > 1)) {
                 int end = Math.min(at + (valueFollows ? 2 : 1), arguments.size());
@@ -88,17 +88,6 @@ final class Usage {
             }
         }
         return others;
-    }
-
-    private @Nullable Parameter<?> addedOption(String name) {
-        for (List<Parameter<?>> options : List.of(syntax.addedOptions(), secrets.options())) {
-            for (Parameter<?> each : options) {
-                if (each.option().equals(name)) {
-                    return each;
-                }
-            }
-        }
-        return null;
     }
 
     /** Removes and returns the first word that is no keyword, if that word names the module. */
@@ -272,13 +261,8 @@ final class Usage {
     private void refuse(List<String> unknown) throws UsageError {
         if (!unknown.isEmpty()) {
             String options = unknown.size() == 1 ? "option" : "options";
-            throw wrong(
-                    "Unknown %s: '%s'"
-                            .formatted(
-                                    options,
-                                    String.join(
-                                            "', '",
-                                            unknown.stream().map(secrets::maskUnknown).toList())));
+            List<String> masked = unknown.stream().map(secrets::maskUnknown).toList();
+            throw wrong("Unknown %s: '%s'".formatted(options, String.join("', '", masked)));
         }
     }
 

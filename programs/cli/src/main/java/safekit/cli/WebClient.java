@@ -19,12 +19,12 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import safekit.api.CommandFailed;
 import safekit.api.web.Envelope;
 import safekit.linux.client.HttpCaller;
+import safekit.linux.concurrent.Threads;
 import tools.jackson.core.JacksonException;
 import tools.jackson.jr.ob.JSON;
 
@@ -42,8 +42,7 @@ final class WebClient implements AutoCloseable {
     private final Duration silence;
 
     /** HttpClient has no timeout for reading a body, so another thread does the reading. */
-    private final ExecutorService reader =
-            Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
+    private final ExecutorService reader = Threads.pool("response");
 
     /** Receives the output of a command. */
     @FunctionalInterface
@@ -73,17 +72,24 @@ final class WebClient implements AutoCloseable {
         }
         if (text.isBlank()) {
             source = file;
-            if (!Files.isReadable(Path.of(file)) || Files.isDirectory(Path.of(file))) {
-                throw new IOException(
-                        "%s names %s, which is not a readable file".formatted(KEY_FILE, file));
-            }
-            text = new String(Files.readAllBytes(Path.of(file)), StandardCharsets.UTF_8);
+            text =
+                    new String(
+                            Files.readAllBytes(namedFile(KEY_FILE, file)), StandardCharsets.UTF_8);
         }
         String token = text.replace("\ufeff", "").strip().replaceFirst("^([\"'])(.*)\\1$", "$2");
         if (!token.matches("[!-~]+")) {
             throw new IOException(source + " must contain one API key and nothing else");
         }
         return token;
+    }
+
+    /** The file that an environment variable names. */
+    static Path namedFile(String variable, String value) throws IOException {
+        Path file = Path.of(value);
+        if (!Files.isReadable(file) || Files.isDirectory(file)) {
+            throw new IOException(variable + " names " + value + ", which is not a readable file");
+        }
+        return file;
     }
 
     /**
@@ -113,13 +119,8 @@ final class WebClient implements AutoCloseable {
             if (response.statusCode() == 200 && type.contains("ndjson")) {
                 return relay(server, in, sink);
             }
-            String text =
-                    await(
-                            server,
-                            () ->
-                                    new String(
-                                            in.readNBytes(MAX_PROBLEM_BYTES),
-                                            StandardCharsets.UTF_8));
+            byte[] problem = await(server, () -> in.readNBytes(MAX_PROBLEM_BYTES));
+            String text = new String(problem, StandardCharsets.UTF_8);
             throw WebFailures.ofResponse(
                     server, response.statusCode(), objectOrEmpty(text), !key.isEmpty());
         }
@@ -170,8 +171,7 @@ final class WebClient implements AutoCloseable {
         return line;
     }
 
-    private String await(URI server, Callable<String> read)
-            throws CommandFailed, InterruptedException {
+    private <T> T await(URI server, Callable<T> read) throws CommandFailed, InterruptedException {
         try {
             return reader.submit(read).get(silence.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {

@@ -74,7 +74,7 @@ class UpgradeRunTest {
         }
 
         @Override
-        public String order(String node, String... words) throws IOException {
+        public String execute(String node, String... words) throws IOException {
             orders.add(node + " " + String.join(" ", words));
             if (words[0].equals("swap")) {
                 primary = 1 - primary;
