@@ -73,8 +73,15 @@ public final class Safeadmin implements AutoCloseable {
     /** Runs an operation with the client's credential, and returns its result. */
     public <R extends Record & Result> R ask(Exchange client, Arguments<R> arguments)
             throws HttpProblem {
-        try (DaemonCall call = call(client, client.envelope(), arguments)) {
-            return Json.readAnswer(arguments.operation().resultType(), call.result());
+        byte[] json = fetch(client, client.envelope(), arguments);
+        return Json.readAnswer(arguments.operation().resultType(), json);
+    }
+
+    /** Runs a client's request, and returns its result as JSON. */
+    public byte[] fetch(Exchange client, Map<String, String> envelope, Arguments<?> arguments)
+            throws HttpProblem {
+        try (DaemonCall call = call(client, envelope, arguments)) {
+            return call.result();
         }
     }
 

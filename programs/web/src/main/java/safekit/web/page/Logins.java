@@ -16,7 +16,6 @@ import safekit.api.web.GatewayOperations;
 import safekit.api.web.OpenIdRedirect;
 import safekit.api.web.SessionInfo;
 import safekit.api.web.WebSettings;
-import safekit.web.daemon.DaemonCall;
 import safekit.web.daemon.Safeadmin;
 import safekit.web.http.Exchange;
 import safekit.web.http.HttpProblem;
@@ -25,7 +24,7 @@ import safekit.web.http.Limits;
 import safekit.web.http.Urls;
 
 /** Opens and ends sessions. A browser gets pages and redirects; any other client gets JSON. */
-public final class Logins {
+public record Logins(Safeadmin safeadmin) {
     private static final String OPENID_PATH = "/openid";
     private static final String OPENID_COOKIE = "openidSK";
     private static final String NEXT_COOKIE = "nextSK";
@@ -48,12 +47,6 @@ public final class Logins {
             <button name="login" value="Login">Log in</button>
             </form>
             """;
-
-    private final Safeadmin safeadmin;
-
-    public Logins(Safeadmin safeadmin) {
-        this.safeadmin = safeadmin;
-    }
 
     public void login(Exchange exchange) throws HttpProblem, IOException {
         exchange.requireMethod(List.of("GET", "POST"));
@@ -126,11 +119,9 @@ public final class Logins {
     /** A cookie that the client has already is not passed on, so it never becomes the session. */
     private void openSession(Exchange exchange, Arguments<SessionInfo> login, String next)
             throws HttpProblem, IOException {
-        SessionInfo session;
         var anonymous = Map.of(Envelope.ADDRESS, exchange.client().address());
-        try (DaemonCall call = safeadmin.call(exchange, anonymous, login)) {
-            session = Json.readAnswer(SessionInfo.class, call.result());
-        }
+        var session =
+                Json.readAnswer(SessionInfo.class, safeadmin.fetch(exchange, anonymous, login));
         if (session.token() != null) {
             exchange.setCookie(Exchange.SESSION_COOKIE, session.token(), "/", -1);
         }

@@ -7,14 +7,13 @@ import safekit.api.Problem.Code;
 import safekit.api.catalog.MetricsOperations;
 import safekit.api.web.GatewayOperations;
 import safekit.api.web.WebSettings;
-import safekit.web.daemon.DaemonCall;
 import safekit.web.daemon.Safeadmin;
 import safekit.web.http.Exchange;
 import safekit.web.http.HttpProblem;
 import safekit.web.metrics.Exposition;
 
 /** Serves the page for API keys, the metrics, and static files. */
-public final class Pages {
+public record Pages(Safeadmin safeadmin) {
     private static final String KEYS_PATH = "/keymgmt/keymgmt.html";
 
     private static final String KEYS =
@@ -34,12 +33,6 @@ public final class Pages {
             </form>
             <script src="%sstatic/keymgmt.js"></script>
             """;
-
-    private final Safeadmin safeadmin;
-
-    public Pages(Safeadmin safeadmin) {
-        this.safeadmin = safeadmin;
-    }
 
     public void serve(Exchange exchange, String path) throws HttpProblem, IOException {
         if (path.equals("/metrics")) {
@@ -69,16 +62,10 @@ public final class Pages {
 
     private void sendMetrics(Exchange exchange) throws HttpProblem, IOException {
         exchange.requireMethod(List.of("GET"));
-        String json;
-        try (DaemonCall call =
-                safeadmin.call(
-                        exchange, exchange.envelope(), MetricsOperations.METRICS.arguments())) {
-            json = new String(call.result(), StandardCharsets.UTF_8);
-        }
-        exchange.send(
-                200,
-                Exposition.CONTENT_TYPE,
-                Exposition.render(json).getBytes(StandardCharsets.UTF_8));
+        var query = MetricsOperations.METRICS.arguments();
+        byte[] json = safeadmin.fetch(exchange, exchange.envelope(), query);
+        String text = Exposition.render(new String(json, StandardCharsets.UTF_8));
+        exchange.send(200, Exposition.CONTENT_TYPE, text.getBytes(StandardCharsets.UTF_8));
     }
 
     private void sendKeyPage(Exchange exchange) throws HttpProblem, IOException {

@@ -45,17 +45,15 @@ final class StaticFiles {
                     case ".js" -> "text/javascript";
                     default -> Html.TYPE;
                 };
-        if (name.equals("swagger.html")) {
-            exchange.setHeader("Content-Security-Policy", SWAGGER_POLICY);
-            try (InputStream in = open(name)) {
+        try (InputStream in = open(name)) {
+            if (name.equals("swagger.html")) {
+                exchange.setHeader("Content-Security-Policy", SWAGGER_POLICY);
                 String page = new String(in.readAllBytes(), StandardCharsets.UTF_8);
                 page = page.replace("{{root}}", exchange.link("/"));
                 exchange.write(type + "; charset=utf-8", page.getBytes(StandardCharsets.UTF_8));
+            } else {
+                exchange.write(type + "; charset=utf-8", in);
             }
-            return;
-        }
-        try (InputStream in = open(name)) {
-            exchange.write(type + "; charset=utf-8", in);
         }
     }
 

@@ -50,10 +50,7 @@ public final class Jobs {
             Safeadmin safeadmin, Exchange exchange, ApiRequest request, Runnable onStarted)
             throws HttpProblem, IOException {
         Arguments<?> arguments = request.arguments().with(Common.DETACH, true);
-        byte[] report;
-        try (DaemonCall call = safeadmin.call(exchange, request.envelope(), arguments)) {
-            report = call.result();
-        }
+        byte[] report = safeadmin.fetch(exchange, request.envelope(), arguments);
         onStarted.run();
         JobSummary job = Json.readAnswer(Outcome.class, report).job();
         if (job == null) {

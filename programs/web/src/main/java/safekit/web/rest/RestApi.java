@@ -168,10 +168,7 @@ public final class RestApi {
     }
 
     private void sendFile(Exchange exchange, ApiRequest request) throws HttpProblem, IOException {
-        byte[] json;
-        try (DaemonCall call = call(exchange, request)) {
-            json = call.result();
-        }
+        byte[] json = safeadmin.fetch(exchange, request.envelope(), request.arguments());
         FileContent file = Json.readAnswer(FileContent.class, json);
         exchange.setHeader("ETag", "\"" + file.signature().replaceAll("\\W", "") + "\"");
         if (exchange.negotiate(Exchange.JSON, Exchange.BINARY).equals(Exchange.JSON)) {

@@ -36,16 +36,8 @@ import safekit.node.admin.operation.DateArgument;
 import safekit.node.admin.operation.Handlers;
 
 /** The handlers of the {@code user} and {@code apikey} commands. */
-public final class AccountHandlers {
+public record AccountHandlers(Accounts accounts, SharedEntries entries) {
     private static final Pattern LIFETIME = Pattern.compile("([0-9]{1,5})([hd])");
-
-    private final Accounts accounts;
-    private final SharedEntries entries;
-
-    public AccountHandlers(Accounts accounts, SharedEntries entries) {
-        this.accounts = accounts;
-        this.entries = entries;
-    }
 
     public void register(Handlers handlers) {
         handlers.addChange(AccountOperations.USER_ADD, this::add);
@@ -176,14 +168,10 @@ public final class AccountHandlers {
 
     private UserList listUsers() throws CommandFailed {
         var users = new ArrayList<UserList.User>();
-        accounts.users()
-                .forEach(
-                        (name, user) ->
-                                users.add(
-                                        new UserList.User(
-                                                name,
-                                                Accounts.role(user.role()),
-                                                !user.hash().isEmpty())));
+        for (var each : accounts.users().entrySet()) {
+            Role role = Accounts.role(each.getValue().role());
+            users.add(new UserList.User(each.getKey(), role, !each.getValue().hash().isEmpty()));
+        }
         return new UserList(users);
     }
 

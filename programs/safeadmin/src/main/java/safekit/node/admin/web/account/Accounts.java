@@ -124,7 +124,7 @@ public final class Accounts {
     /** A text that changes with the user's password; empty for an unknown user. */
     String passwordStamp(String user) throws CommandFailed {
         User found = users().get(user);
-        return found == null || found.hash().isEmpty() ? "" : ApiKeys.sha256(found.hash());
+        return found == null || found.hash().isEmpty() ? "" : Tokens.hash(found.hash());
     }
 
     /** The role that group.conf gives this name; null if it gives none or does not exist. */

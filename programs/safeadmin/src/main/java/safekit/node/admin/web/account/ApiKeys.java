@@ -3,14 +3,10 @@ package safekit.node.admin.web.account;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,7 +17,7 @@ import safekit.api.Role;
 import safekit.core.web.KeyLimits;
 
 /** The API keys, each a shared entry with the SHA-256 hash of its token. Thread-safe. */
-final class ApiKeys {
+record ApiKeys(EntryStore store) {
     private static final String PREFIX = "apikey/";
 
     /**
@@ -31,9 +27,6 @@ final class ApiKeys {
     private static final String LIMITED = "limited ";
 
     private static final String NO_LIMIT = "*";
-    private static final int TOKEN_BYTES = 32;
-
-    private final EntryStore store;
 
     record Key(String name, Role role, String hash, String created, KeyLimits limits) {
         String encode() {
@@ -47,10 +40,6 @@ final class ApiKeys {
                     + String.join(
                             " ", plain, Objects.toString(limits.expires(), NO_LIMIT), modules);
         }
-    }
-
-    ApiKeys(EntryStore store) {
-        this.store = store;
     }
 
     List<Key> all() throws IOException {
@@ -90,7 +79,7 @@ final class ApiKeys {
     }
 
     @Nullable Account find(String token) throws IOException {
-        byte[] hash = sha256(token).getBytes(StandardCharsets.US_ASCII);
+        byte[] hash = Tokens.hash(token).getBytes(StandardCharsets.US_ASCII);
         for (Key key : all()) {
             if (MessageDigest.isEqual(hash, key.hash().getBytes(StandardCharsets.US_ASCII))) {
                 return new Account(key.name(), key.role(), key.limits());
@@ -106,11 +95,9 @@ final class ApiKeys {
             throw new CommandFailed(Code.INVALID_ARGUMENT, "an API key cannot be named push")
                     .because("the REST API uses that word in its paths");
         }
-        byte[] random = new byte[TOKEN_BYTES];
-        new SecureRandom().nextBytes(random);
-        String token = "sk_" + Base64.getUrlEncoder().withoutPadding().encodeToString(random);
+        String token = "sk_" + Tokens.random();
         String created = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
-        String value = new Key(name, role, sha256(token), created, limits).encode();
+        String value = new Key(name, role, Tokens.hash(token), created, limits).encode();
         synchronized (store) {
             if (store.state().get(PREFIX + name) != null) {
                 throw new CommandFailed(Code.CONFLICT, "the API key " + name + " already exists")
@@ -131,14 +118,5 @@ final class ApiKeys {
     void delete(String name) throws IOException, CommandFailed {
         require(name);
         store.put(List.of(PREFIX + name), Map.of());
-    }
-
-    static String sha256(String text) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            return HexFormat.of().formatHex(digest.digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java runtime has SHA-256", e);
-        }
     }
 }

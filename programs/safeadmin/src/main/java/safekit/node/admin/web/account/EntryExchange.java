@@ -12,6 +12,8 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.core.protocol.local.Refusal;
 import safekit.core.web.SharedState;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Threads;
 import safekit.node.admin.web.account.Peers.Members;
 import safekit.node.local.Reporter;
 
@@ -28,8 +30,7 @@ final class EntryExchange implements AutoCloseable {
     private final Peers peers;
     private final Runnable changed;
     private final Semaphore wakeUps = new Semaphore(0);
-    private final Thread thread =
-            Thread.ofPlatform().name("web accounts").daemon().unstarted(this::run);
+    private final Thread thread = Threads.unstarted("web accounts", this::run);
 
     /** The state with which each node has last answered. */
     private final Map<String, SharedState> known = new ConcurrentHashMap<>();
@@ -191,25 +192,21 @@ final class EntryExchange implements AutoCloseable {
         wake();
     }
 
-    private void run() {
+    private void run() throws InterruptedException {
         long retrySeconds = 0;
-        try {
-            while (!closed) {
-                String failure = catchUp();
-                if (failure.isEmpty()) {
-                    retrySeconds = 0;
-                    wakeUps.acquire();
-                    continue;
-                }
-                retrySeconds = Math.clamp(2 * retrySeconds, 1, MAX_RETRY_SECONDS);
-                // A few failures are normal while a node starts or stops.
-                if (retrySeconds == 16) {
-                    LOG.log(System.Logger.Level.WARNING, "web accounts not shared: {0}", failure);
-                }
-                boolean _ = wakeUps.tryAcquire(retrySeconds, TimeUnit.SECONDS);
+        while (!closed) {
+            String failure = catchUp();
+            if (failure.isEmpty()) {
+                retrySeconds = 0;
+                wakeUps.acquire();
+                continue;
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            retrySeconds = Math.clamp(2 * retrySeconds, 1, MAX_RETRY_SECONDS);
+            // A few failures are normal while a node starts or stops.
+            if (retrySeconds == 16) {
+                LOG.log(System.Logger.Level.WARNING, "web accounts not shared: {0}", failure);
+            }
+            boolean _ = wakeUps.tryAcquire(retrySeconds, TimeUnit.SECONDS);
         }
     }
 
@@ -242,10 +239,6 @@ final class EntryExchange implements AutoCloseable {
     public void close() {
         closed = true;
         wakeUps.release();
-        try {
-            thread.join(CLOSE_TIMEOUT_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Interrupts.run(() -> thread.join(CLOSE_TIMEOUT_MILLIS));
     }
 }

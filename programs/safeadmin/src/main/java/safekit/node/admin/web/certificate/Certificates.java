@@ -17,6 +17,8 @@ import safekit.api.Problem.Code;
 import safekit.api.web.WebSettings;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.web.CertificateRules;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Threads;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.web.account.SharedEntries;
 import safekit.node.admin.web.certificate.ActiveCertificate.State;
@@ -81,7 +83,7 @@ public final class Certificates implements AutoCloseable {
         shared.addListener(this::refresh);
         active.addListener(this::refresh);
         board.addSource("the web certificate", this::problems);
-        Thread.ofPlatform().name("certificate renewal").daemon().start(this::keepRenewing);
+        Threads.start("certificate renewal", this::keepRenewing);
     }
 
     /** Adds what is run after the certificate files have changed. */
@@ -237,15 +239,15 @@ public final class Certificates implements AutoCloseable {
                 X509.facts(identity.certificate()), X509.facts(ca), hosts, clock.instant());
     }
 
-    private void keepRenewing() {
-        long interfacesDue = System.nanoTime();
+    private void keepRenewing() throws InterruptedException {
+        Deadline interfacesDue = Deadline.after(Duration.ZERO);
         while (!closed) {
             Duration pause = CHECK_INTERVAL;
             try {
-                boolean interfaces = System.nanoTime() - interfacesDue >= 0;
+                boolean interfaces = interfacesDue.hasPassed();
                 renewIfDue(interfaces);
                 if (interfaces) {
-                    interfacesDue = System.nanoTime() + INTERFACE_INTERVAL.toNanos();
+                    interfacesDue = Deadline.after(INTERFACE_INTERVAL);
                 }
             } catch (IOException | RuntimeException e) {
                 failure = Objects.requireNonNullElse(e.getMessage(), e.toString());
@@ -253,13 +255,8 @@ public final class Certificates implements AutoCloseable {
                 wakeUps.drainPermits(); // The attempt itself may have changed the files.
                 pause = RETRY_INTERVAL;
             }
-            try {
-                boolean _ = wakeUps.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);
-                wakeUps.drainPermits();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return;
-            }
+            boolean _ = wakeUps.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);
+            wakeUps.drainPermits();
         }
     }
 

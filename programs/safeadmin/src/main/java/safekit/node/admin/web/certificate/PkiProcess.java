@@ -1,20 +1,20 @@
 package safekit.node.admin.web.certificate;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
+import java.io.StringReader;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Properties;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import safekit.linux.process.Program;
 import safekit.node.home.Home;
 
 /** Issues certificates by running {@code safekit.web.pki.Main}, which describes the protocol. */
 record PkiProcess(Home home) implements Issuer {
-    private static final int TIMEOUT_SECONDS = 120;
+    private static final Duration TIMEOUT = Duration.ofSeconds(120);
 
     @Override
     public Issued issue(@Nullable CertifiedKey ca, List<String> hosts, Instant now)
@@ -36,11 +36,12 @@ record PkiProcess(Home home) implements Issuer {
                 answer.getProperty(prefix + ".key", ""));
     }
 
-    /** The request and the answer fit into a pipe, so neither side waits for a reader. */
     private Properties run(Properties request) throws IOException {
         Path libraries = home.safe().resolve("private/lib/web");
-        var builder =
-                new ProcessBuilder(
+        var input = new ByteArrayOutputStream();
+        request.store(input, null);
+        Program tool =
+                Program.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:+UseSerialGC",
                         "-XX:TieredStopAtLevel=1",
@@ -50,37 +51,17 @@ record PkiProcess(Home home) implements Issuer {
                         "-cp",
                         libraries + "/*",
                         "safekit.web.pki.Main");
-        builder.environment()
-                .keySet()
-                .removeAll(List.of("JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS"));
-        Process process = builder.start();
-        try {
-            try (OutputStream in = process.getOutputStream()) {
-                request.store(in, null);
-            }
-            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                throw new IOException(
-                        "the certificate tool did not finish in " + TIMEOUT_SECONDS + " seconds");
-            }
-            if (process.exitValue() != 0) {
-                byte[] errors = process.getErrorStream().readAllBytes();
-                throw new IOException(
-                        "the certificate tool in %s failed: %s"
-                                .formatted(
-                                        libraries,
-                                        new String(errors, StandardCharsets.UTF_8)
-                                                .lines()
-                                                .findFirst()
-                                                .orElse("exit code " + process.exitValue())));
-            }
-            var answer = new Properties();
-            answer.load(process.getInputStream());
-            return answer;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the certificate tool was interrupted");
-        } finally {
-            process.destroyForcibly();
+        Program.Result result = tool.withoutJavaOptions().input(input.toByteArray()).run(TIMEOUT);
+        if (result.killed()) {
+            throw new IOException(
+                    "the certificate tool did not finish in " + TIMEOUT.toSeconds() + " seconds");
         }
+        if (!result.succeeded()) {
+            String cause = result.errors().lines().findFirst().orElse("exit code " + result.code());
+            throw new IOException("the certificate tool in " + libraries + " failed: " + cause);
+        }
+        var answer = new Properties();
+        answer.load(new StringReader(result.output()));
+        return answer;
     }
 }

@@ -100,13 +100,6 @@ record ServerNames(Home home, Supplier<@Nullable Cluster> cluster) {
 
     /** A node name that is no DNS name cannot occur in a URL, so it is left out. */
     private static List<String> normalized(List<String> hosts) {
-        var names = new ArrayList<String>();
-        for (String host : hosts) {
-            String name = CertificateFacts.normalize(host);
-            if (name != null && !names.contains(name)) {
-                names.add(name);
-            }
-        }
-        return names;
+        return CertificateFacts.normalizeAll(hosts).stream().distinct().toList();
     }
 }

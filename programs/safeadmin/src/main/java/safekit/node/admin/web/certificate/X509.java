@@ -1,22 +1,19 @@
 package safekit.node.admin.web.certificate;
 
-import java.io.ByteArrayInputStream;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
+import org.apache.commons.codec.digest.DigestUtils;
 import safekit.core.base.Check;
 import safekit.core.web.CertificateFacts;
 import safekit.core.web.Pem;
+import safekit.linux.client.TlsTrust;
 
 /** Converts X.509 certificates. */
 final class X509 {
@@ -27,11 +24,7 @@ final class X509 {
 
     /** Reads one certificate, or a PKCS #7 bundle of several. */
     static List<X509Certificate> decode(byte[] der) throws CertificateException {
-        var certificates = new ArrayList<X509Certificate>();
-        var factory = CertificateFactory.getInstance("X.509");
-        for (Certificate each : factory.generateCertificates(new ByteArrayInputStream(der))) {
-            certificates.add((X509Certificate) each);
-        }
+        List<X509Certificate> certificates = TlsTrust.certificates(der);
         if (certificates.isEmpty()) {
             throw new CertificateException("no certificate");
         }
@@ -54,12 +47,7 @@ final class X509 {
 
     /** The SHA-256 hash, as openssl and browsers show it. */
     static String fingerprint(byte[] der) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(der);
-            return HexFormat.ofDelimiter(":").withUpperCase().formatHex(hash);
-        } catch (NoSuchAlgorithmException e) {
-            throw new Check.BrokenInvariant("Java lacks SHA-256: " + e);
-        }
+        return HexFormat.ofDelimiter(":").withUpperCase().formatHex(DigestUtils.sha256(der));
     }
 
     static boolean isIssuer(X509Certificate issuer, X509Certificate certificate) {
@@ -96,12 +84,9 @@ final class X509 {
             if (each.getFirst() instanceof Integer type
                     && (type == DNS_NAME || type == IP_ADDRESS)
                     && each.get(1) instanceof String text) {
-                String name = CertificateFacts.normalize(text);
-                if (name != null) {
-                    names.add(name);
-                }
+                names.add(text);
             }
         }
-        return names;
+        return CertificateFacts.normalizeAll(names);
     }
 }

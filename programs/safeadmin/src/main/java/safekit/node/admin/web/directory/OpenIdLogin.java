@@ -15,6 +15,7 @@ import safekit.api.web.OpenIdRedirect;
 import safekit.core.web.Claims;
 import safekit.core.web.ExternalText;
 import safekit.core.web.WebConfig;
+import safekit.linux.concurrent.Deadline;
 import safekit.node.admin.web.account.Account;
 import safekit.node.admin.web.account.Accounts;
 import safekit.node.admin.web.directory.PendingLogins.Attempt;
@@ -27,7 +28,7 @@ public final class OpenIdLogin {
     private static final Duration METADATA_LIFETIME = Duration.ofMinutes(5);
     private static final int MAX_REDIRECT_LENGTH = 300;
 
-    private record Discovery(OpenIdProvider provider, long nanos) {}
+    private record Discovery(OpenIdProvider provider, Deadline expiry) {}
 
     private final Accounts accounts;
     private final Path authorities;
@@ -106,8 +107,9 @@ public final class OpenIdLogin {
         Discovery last = discovery;
         if (last == null
                 || !last.provider().settings().equals(settings)
-                || System.nanoTime() - last.nanos() > METADATA_LIFETIME.toNanos()) {
-            last = new Discovery(new OpenIdProvider(settings, authorities), System.nanoTime());
+                || last.expiry().hasPassed()) {
+            var provider = new OpenIdProvider(settings, authorities);
+            last = new Discovery(provider, Deadline.after(METADATA_LIFETIME));
             discovery = last;
         }
         return last.provider();

@@ -1,8 +1,8 @@
 package safekit.node.admin.web.directory;
 
-import java.security.SecureRandom;
+import static safekit.node.admin.web.account.Tokens.random;
+
 import java.time.Duration;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,7 @@ final class PendingLogins {
             byBinding.pollFirstEntry();
         }
         Attempt attempt =
-                new Attempt(token(), token(), token(), token(), redirect, nanoTime.getAsLong());
+                new Attempt(random(), random(), random(), random(), redirect, nanoTime.getAsLong());
         byBinding.put(attempt.binding(), attempt);
         return attempt;
     }
@@ -58,11 +58,5 @@ final class PendingLogins {
         }
         byBinding.remove(binding);
         return nanoTime.getAsLong() - attempt.startNanos() < LIFETIME.toNanos() ? attempt : null;
-    }
-
-    private static String token() {
-        byte[] bytes = new byte[32];
-        new SecureRandom().nextBytes(bytes);
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 }

@@ -14,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
@@ -22,6 +21,7 @@ import javax.net.ssl.SSLException;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.linux.client.HttpCaller;
+import safekit.linux.concurrent.Threads;
 
 /**
  * Sends requests to the OpenID provider. Unlike the client that Nimbus includes, it tries each
@@ -51,8 +51,7 @@ final class ProviderClient {
     HTTPResponse send(HTTPRequest request) throws CommandFailed {
         URI url = request.getURI();
         HttpRequest converted = convert(request);
-        var exchange = new FutureTask<>(() -> exchange(converted));
-        Thread.ofPlatform().name("OpenID provider").daemon().start(exchange);
+        var exchange = Threads.call("OpenID provider", () -> exchange(converted));
         try {
             return exchange.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {

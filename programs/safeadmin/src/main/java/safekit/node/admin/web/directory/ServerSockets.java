@@ -5,12 +5,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
+import safekit.linux.client.TlsTrust;
 
 /**
  * Opens connections to one address of a directory. With TLS, it verifies the certificate against
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ServerSockets extends SocketFactory {
     static final int TIMEOUT_MILLIS = 3000;
+    private static final int HANDSHAKE_SECONDS = 5;
+    private static final System.Logger LOG = System.getLogger(ServerSockets.class.getName());
 
     /** Finds all addresses of a host name. */
     interface Resolver {
@@ -43,22 +47,7 @@ final class ServerSockets extends SocketFactory {
         try {
             plain.connect(server, TIMEOUT_MILLIS);
             plain.setSoTimeout(TIMEOUT_MILLIS);
-            if (context == null) {
-                return plain;
-            }
-            SSLSocket socket =
-                    (SSLSocket)
-                            context.getSocketFactory()
-                                    .createSocket(plain, certifiedName, port, true);
-            SSLParameters parameters = socket.getSSLParameters();
-            parameters.setEndpointIdentificationAlgorithm("LDAPS");
-            socket.setSSLParameters(parameters);
-            return SocketDeadline.run(
-                    plain,
-                    () -> {
-                        socket.startHandshake();
-                        return socket;
-                    });
+            return context == null ? plain : handshake(context, plain);
         } catch (IOException e) {
             plain.close();
             throw e;
@@ -80,5 +69,30 @@ final class ServerSockets extends SocketFactory {
     public Socket createSocket(InetAddress address, int port, InetAddress local, int localPort)
             throws IOException {
         throw new SocketException("a local address cannot be chosen");
+    }
+
+    /** A read timeout cannot limit the whole handshake, because each byte restarts it. */
+    private Socket handshake(SSLContext tls, Socket plain) throws IOException {
+        var inTime = new CompletableFuture<Boolean>();
+        var _ =
+                inTime.orTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
+                        .exceptionallyAsync(_ -> close(plain));
+        try {
+            return TlsTrust.handshake(tls.getSocketFactory(), plain, certifiedName, "LDAPS");
+        } catch (IOException e) {
+            String late = "the server did not answer within " + HANDSHAKE_SECONDS + " s";
+            throw inTime.isCompletedExceptionally() ? new SocketTimeoutException(late) : e;
+        } finally {
+            inTime.complete(true);
+        }
+    }
+
+    private static boolean close(Socket socket) {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.WARNING, "a connection cannot be closed: {0}", e);
+        }
+        return false;
     }
 }

@@ -1,14 +1,11 @@
 package safekit.node.admin.web.directory;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 import safekit.api.CommandFailed;
@@ -37,9 +34,9 @@ final class TrustedAuthorities {
         }
     }
 
-    private static Collection<? extends Certificate> read(Path file) throws CommandFailed {
-        try (InputStream in = Files.newInputStream(file)) {
-            return CertificateFactory.getInstance("X.509").generateCertificates(in);
+    private static List<? extends Certificate> read(Path file) throws CommandFailed {
+        try {
+            return TlsTrust.certificates(Files.readAllBytes(file));
         } catch (IOException | GeneralSecurityException e) {
             throw new CommandFailed(Code.INVALID_CONFIGURATION, file + " cannot be read")
                     .because(Failures.rootCause(e))

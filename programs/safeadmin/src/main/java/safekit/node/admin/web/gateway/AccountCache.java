@@ -7,8 +7,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.core.web.WebConfig;
+import safekit.linux.concurrent.Deadline;
 import safekit.node.admin.web.account.Account;
 import safekit.node.admin.web.account.Accounts;
+import safekit.node.admin.web.account.Tokens;
 
 /**
  * Saves reading the account files for each request, for as long as they are unchanged. Thread-safe.
@@ -27,9 +29,7 @@ final class AccountCache {
     Snapshot current() throws CommandFailed {
         Object version = accounts.version();
         Snapshot snapshot = latest;
-        if (snapshot == null
-                || !snapshot.version.equals(version)
-                || System.nanoTime() - snapshot.created > MAX_AGE.toNanos()) {
+        if (snapshot == null || !snapshot.version.equals(version) || snapshot.expiry.hasPassed()) {
             snapshot = new Snapshot(version);
             latest = snapshot;
         }
@@ -41,7 +41,7 @@ final class AccountCache {
     /** One version of the accounts. Only valid credentials are kept, so strangers add nothing. */
     final class Snapshot {
         private final Object version;
-        private final long created = System.nanoTime();
+        private final Deadline expiry = Deadline.after(MAX_AGE);
         private final WebConfig config;
         private final boolean isSetUp;
         private final Map<Login, Account> users = new ConcurrentHashMap<>();
@@ -75,7 +75,7 @@ final class AccountCache {
         }
 
         @Nullable Account apiKey(String token) throws CommandFailed {
-            String key = Digest.of(List.of(token));
+            String key = Tokens.hash(token);
             Account account = keys.get(key);
             return account != null ? account : remember(keys, key, accounts.byApiKey(token));
         }

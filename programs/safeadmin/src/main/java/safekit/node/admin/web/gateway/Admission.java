@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
@@ -13,6 +12,7 @@ import safekit.api.Operation;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.EventOperations;
 import safekit.core.web.RateLimit;
+import safekit.linux.concurrent.Poll;
 import safekit.node.admin.operation.Workload;
 
 /**
@@ -137,7 +137,7 @@ final class Admission {
             synchronized (this) {
                 delay = limit.reserve(System.nanoTime());
             }
-            LockSupport.parkNanos(delay);
+            Poll.pause(Duration.ofNanos(delay));
         }
 
         void take() throws CommandFailed {
@@ -146,7 +146,7 @@ final class Admission {
                     return;
                 }
             }
-            LockSupport.parkNanos(REFUSAL_DELAY.toNanos());
+            Poll.pause(REFUSAL_DELAY);
             throw new CommandFailed(Code.THROTTLED, "too many requests per second")
                     .advise("try again in 1 s");
         }

@@ -1,6 +1,5 @@
 package safekit.node.admin.web.gateway;
 
-import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -56,16 +55,14 @@ record ClientRequests(
                     arguments == null
                             ? WebArguments.printable(exchange.operationName())
                             : arguments.get(Common.COMMAND_LINE);
-            authenticator
-                    .log()
-                    .failure(
-                            "%s (%s) refused: %s"
-                                    .formatted(command, caller.user(), refused.sentence()));
+            GatewayLog log = authenticator.log();
+            log.failure(
+                    "%s (%s) refused: %s".formatted(command, caller.user(), refused.sentence()));
             Code code = refused.problem().code();
             if (arguments != null
                     && arguments.operation().isAudited()
                     && (code == Code.FORBIDDEN || code == Code.NOT_ACCEPTED)
-                    && authenticator.log().mayAudit()) {
+                    && log.mayAudit()) {
                 return dispatcher.refuse(caller, arguments, exchange.answer(), refused);
             }
             throw refused;
@@ -163,22 +160,19 @@ record ClientRequests(
             throws CommandFailed, InterruptedException {
         Operation<?> operation = arguments.operation();
         String target = target(arguments);
-        if (operation.kind() != Operation.Kind.ACTION) {
-            try (var _ = admission.enter(operation, target)) {
-                KeyScope.checkJob(identity, arguments, (show, to) -> dispatch(caller, show, to));
-                return operation.kind() == Operation.Kind.STREAM
-                        ? stream(exchange, caller, arguments)
-                        : dispatch(caller, arguments, exchange.answer());
-            }
-        }
         IdempotentActions.Action action =
                 answer -> {
                     try (var _ = admission.enter(operation, target)) {
                         KeyScope.checkJob(
                                 identity, arguments, (show, to) -> dispatch(caller, show, to));
-                        return dispatch(caller, arguments, answer);
+                        return operation.kind() == Operation.Kind.STREAM
+                                ? stream(exchange, caller, arguments)
+                                : dispatch(caller, arguments, answer);
                     }
                 };
+        if (operation.kind() != Operation.Kind.ACTION) {
+            return action.run(exchange.answer());
+        }
         String key = exchange.envelope(Envelope.IDEMPOTENCY_KEY);
         return key == null
                 ? action.run(exchange.unabandonable(_ -> {}))
@@ -194,8 +188,7 @@ record ClientRequests(
                 : dispatch(caller, arguments, exchange.answer());
     }
 
-    private void recheck(Exchange exchange, Arguments<?> arguments)
-            throws IOException, CommandFailed {
+    private void recheck(Exchange exchange, Arguments<?> arguments) throws CommandFailed {
         Access.check(authenticator.identify(exchange, false).caller(exchange.address()), arguments);
     }
 

@@ -39,7 +39,7 @@ final class Exchange {
 
     /** Fails if the credential of a stream is no longer valid. */
     interface Credential {
-        void check() throws IOException, CommandFailed;
+        void check() throws CommandFailed;
     }
 
     /** The sending half of a connection. */
@@ -171,7 +171,7 @@ final class Exchange {
             return;
         } catch (CommandFailed invalid) {
             revoked = invalid;
-        } catch (IOException | RuntimeException e) {
+        } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.WARNING, "a credential cannot be checked", e);
             revoked = new CommandFailed(Code.FAILED, "the credential cannot be checked any more");
         }

@@ -18,6 +18,8 @@ import safekit.core.protocol.local.LocalDecoder;
 import safekit.core.protocol.local.LocalMessage;
 import safekit.core.protocol.local.LocalMessage.Exit;
 import safekit.core.protocol.local.LocalMessage.Request;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Interrupts;
 
 /**
  * One connection of safewebserver. It answers one request at a time and reads at most one more
@@ -43,8 +45,8 @@ final class GatewayConnection {
     private final Shared shared;
     private final Semaphore turn = new Semaphore(1);
     private volatile @Nullable Exchange current;
-    private volatile @Nullable Long readingSince;
-    private volatile @Nullable Long writingSince;
+    private volatile Deadline readDeadline = Deadline.never();
+    private volatile Deadline writeDeadline = Deadline.never();
 
     GatewayConnection(SocketChannel channel, Shared shared) {
         this.channel = channel;
@@ -53,17 +55,19 @@ final class GatewayConnection {
 
     /** Returns when the connection is closed and its last request has ended. */
     void serve() {
+        Interrupts.run(this::readRequests);
+        close();
+        turn.acquireUninterruptibly();
+    }
+
+    private void readRequests() throws InterruptedException {
         try {
             while (channel.isOpen()) {
                 next();
             }
         } catch (IOException | BadLocalMessage e) {
             LOG.log(System.Logger.Level.DEBUG, "a web connection ended: {0}", e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
-        close();
-        turn.acquireUninterruptibly();
     }
 
     private void next() throws IOException, BadLocalMessage, InterruptedException {
@@ -74,7 +78,7 @@ final class GatewayConnection {
         if (decoder.next() != null) { // This also checks the version and the length.
             throw new IOException("a message without a body");
         }
-        readingSince = System.nanoTime();
+        readDeadline = Deadline.after(STALL_TIMEOUT);
         if (length <= SMALL_REQUEST_BYTES) {
             receive(decoder, length, () -> {});
         } else if (shared.largeRequests()
@@ -84,7 +88,7 @@ final class GatewayConnection {
             for (int left = length; left > 0; left -= SMALL_REQUEST_BYTES) {
                 ByteBuffer _ = read(Math.min(left, SMALL_REQUEST_BYTES));
             }
-            refuse(Admission.busy("large requests"));
+            start(unread(), exchange -> exchange.fail(Admission.busy("large requests")), () -> {});
         }
     }
 
@@ -111,17 +115,13 @@ final class GatewayConnection {
         }
     }
 
-    private void refuse(CommandFailed why) throws IOException, InterruptedException {
-        start(unread(), exchange -> exchange.fail(why), () -> {});
-    }
-
     private Exchange unread() {
         return new Exchange(Request.of("", "", "output=json"), this::send);
     }
 
     private void start(Exchange exchange, Exchange.Handler handler, Runnable release)
             throws IOException, InterruptedException {
-        readingSince = null;
+        readDeadline = Deadline.never();
         if (!turn.tryAcquire(STALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
             throw new IOException("a request before the answer to the previous one");
         }
@@ -148,13 +148,8 @@ final class GatewayConnection {
 
     /** Answers BUSY without reading anything. The few bytes fit into any socket buffer. */
     void turnAway() {
-        Exchange.Handler busy =
-                exchange ->
-                        exchange.fail(
-                                new CommandFailed(
-                                                Code.BUSY, "safeadmin has too many web connections")
-                                        .advise("try again later"));
-        answer(unread(), busy, this::close);
+        var busy = new CommandFailed(Code.BUSY, "safeadmin has too many web connections");
+        answer(unread(), exchange -> exchange.fail(busy.advise("try again later")), this::close);
     }
 
     private ByteBuffer read(int length) throws IOException {
@@ -168,7 +163,7 @@ final class GatewayConnection {
     }
 
     private synchronized void send(LocalMessage message) throws IOException {
-        writingSince = System.nanoTime();
+        writeDeadline = Deadline.after(STALL_TIMEOUT);
         try {
             ByteBuffer bytes = LocalCodec.encode(message);
             while (bytes.hasRemaining()) {
@@ -177,22 +172,18 @@ final class GatewayConnection {
         } catch (BadLocalMessage e) {
             throw new IOException(e.getMessage(), e);
         } finally {
-            writingSince = null;
+            writeDeadline = Deadline.never();
         }
     }
 
     /** Closes a stalled connection, and ends a stream whose credential is no longer valid. */
     void check() {
         Exchange exchange = current;
-        if (hasStalled(readingSince) || hasStalled(writingSince)) {
+        if (readDeadline.hasPassed() || writeDeadline.hasPassed()) {
             close();
         } else if (exchange != null) {
             exchange.checkCredential();
         }
-    }
-
-    private static boolean hasStalled(@Nullable Long since) {
-        return since != null && System.nanoTime() - since > STALL_TIMEOUT.toNanos();
     }
 
     void close() {

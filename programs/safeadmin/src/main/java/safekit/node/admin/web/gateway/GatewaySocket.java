@@ -12,10 +12,11 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.LockSupport;
+import safekit.linux.concurrent.PeriodicTask;
+import safekit.linux.concurrent.Poll;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.file.FileTree;
 import safekit.linux.file.SpaceReserve;
 import safekit.node.local.SocketGroup;
@@ -36,9 +37,13 @@ final class GatewaySocket implements AutoCloseable {
     private final Set<GatewayConnection> connections = ConcurrentHashMap.newKeySet();
 
     /** Each connection has a thread that reads, and another while it is answered. */
-    private final ExecutorService workers =
-            Executors.newCachedThreadPool(
-                    Thread.ofPlatform().name("web request").daemon().factory());
+    private final ExecutorService workers = Threads.pool("web request");
+
+    private final PeriodicTask checks =
+            new PeriodicTask(
+                    "check web",
+                    CHECK_INTERVAL,
+                    () -> connections.forEach(GatewayConnection::check));
 
     private GatewaySocket(Path socket, ServerSocketChannel listener, Exchange.Handler handler) {
         this.socket = socket;
@@ -69,8 +74,8 @@ final class GatewaySocket implements AutoCloseable {
             throw e;
         }
         var server = new GatewaySocket(socket, listener, handler);
-        Thread.ofPlatform().name("accept web").daemon().start(server::accept);
-        Thread.ofPlatform().name("check web").daemon().start(server::check);
+        Threads.start("accept web", server::accept);
+        server.checks.startAfter(CHECK_INTERVAL);
         return server;
     }
 
@@ -84,7 +89,7 @@ final class GatewaySocket implements AutoCloseable {
                             System.Logger.Level.WARNING,
                             "a web connection was not accepted: {0}",
                             e);
-                    LockSupport.parkNanos(CHECK_INTERVAL.toNanos());
+                    Poll.pause(CHECK_INTERVAL);
                 }
             }
         }
@@ -95,7 +100,7 @@ final class GatewaySocket implements AutoCloseable {
         var connection = new GatewayConnection(channel, shared);
         if (connections.size() >= MAX_CONNECTIONS) {
             connection.turnAway();
-            LockSupport.parkNanos(PAUSE_WHEN_FULL.toNanos());
+            Poll.pause(PAUSE_WHEN_FULL);
             return;
         }
         connections.add(connection);
@@ -111,17 +116,11 @@ final class GatewaySocket implements AutoCloseable {
         }
     }
 
-    private void check() {
-        while (listener.isOpen()) {
-            LockSupport.parkNanos(CHECK_INTERVAL.toNanos());
-            connections.forEach(GatewayConnection::check);
-        }
-    }
-
     /** Closes all connections. Actions that have begun continue. */
     @Override
     public void close() throws IOException {
         listener.close();
+        checks.close();
         workers.shutdown();
         connections.forEach(GatewayConnection::close);
         Files.deleteIfExists(socket);

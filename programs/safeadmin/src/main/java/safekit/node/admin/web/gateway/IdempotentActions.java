@@ -4,17 +4,19 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.account.NewApiKey;
 import safekit.api.cluster.InvitationCode;
 import safekit.core.protocol.local.LocalMessage.Output;
+import safekit.linux.concurrent.Deadline;
+import safekit.node.admin.web.account.Tokens;
 import safekit.node.local.Answer;
 
 /**
@@ -41,16 +43,14 @@ final class IdempotentActions {
     }
 
     private final Admission admission;
-    private final LongSupplier clock;
 
     /** Oldest first. */
     private final LinkedHashMap<String, Entry> entries = new LinkedHashMap<>();
 
     private int totalBytes;
 
-    IdempotentActions(Admission admission, LongSupplier clock) {
+    IdempotentActions(Admission admission) {
         this.admission = admission;
-        this.clock = clock;
     }
 
     int run(String user, String key, Arguments<?> arguments, Exchange exchange, Action action)
@@ -60,14 +60,10 @@ final class IdempotentActions {
                     Code.INVALID_ARGUMENT,
                     "the idempotency key is longer than %d characters".formatted(MAX_KEY_LENGTH));
         }
-        String id = Digest.of(List.of(user, key));
-        String request = Digest.of(arguments.words().stream().sorted().toList());
+        String id = hash(Stream.of(user, key));
+        String request = hash(arguments.words().stream().sorted());
         while (true) {
-            var mine =
-                    new Entry(
-                            request,
-                            clock.getAsLong(),
-                            !SECRET.contains(arguments.operation().resultType()));
+            var mine = new Entry(request, !SECRET.contains(arguments.operation().resultType()));
             Entry first = claim(id, mine);
             if (first.equals(mine)) {
                 return runFirst(id, mine, exchange, action);
@@ -84,11 +80,17 @@ final class IdempotentActions {
         }
     }
 
+    /** The lengths keep different lists from having the same hash. */
+    private static String hash(Stream<String> texts) {
+        return Tokens.hash(
+                texts.map(text -> text.length() + ":" + text).collect(Collectors.joining()));
+    }
+
     private synchronized Entry claim(String id, Entry mine) {
         var oldest = entries.values().iterator();
         while (oldest.hasNext()) {
             Entry entry = oldest.next();
-            boolean expired = mine.created - entry.created > RETENTION.toNanos();
+            boolean expired = entry.expiry.hasPassed();
             if (!expired && entries.size() <= MAX_KEYS && totalBytes <= MAX_TOTAL_BYTES) {
                 break;
             }
@@ -138,7 +140,7 @@ final class IdempotentActions {
     /** The first request with a key, and its answer. */
     private static final class Entry {
         private final String request;
-        private final long created;
+        private final Deadline expiry = Deadline.after(RETENTION);
         private final boolean isRepeatable;
         private final CountDownLatch done = new CountDownLatch(1);
         private final ByteArrayOutputStream out = new ByteArrayOutputStream(0);
@@ -147,9 +149,8 @@ final class IdempotentActions {
         private volatile boolean hasRun;
         private volatile int exitCode = 1;
 
-        Entry(String request, long created, boolean isRepeatable) {
+        Entry(String request, boolean isRepeatable) {
             this.request = request;
-            this.created = created;
             this.isRepeatable = isRepeatable;
         }
 

@@ -1,6 +1,5 @@
 package safekit.node.admin.web.gateway;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -52,10 +51,19 @@ final class Logins {
     }
 
     /** A login on which the throttle decides. */
-    private record Attempt(String user, String network, String description) {}
+    private record Attempt(String user, String network, String description) {
+        static Attempt of(String kind, String user, Exchange exchange) {
+            return new Attempt(user, exchange.network(), describe(kind, user, exchange));
+        }
+    }
+
+    private static String describe(String event, String user, Exchange exchange) {
+        return "%s of '%s' from %s"
+                .formatted(event, WebArguments.printable(user), exchange.address());
+    }
 
     SessionInfo login(Exchange exchange, Arguments<?> arguments)
-            throws IOException, CommandFailed, InterruptedException {
+            throws CommandFailed, InterruptedException {
         WebConfig config = authenticator.config();
         Authentication method = config.authentication();
         if (method != Authentication.FILE && method != Authentication.LDAP) {
@@ -70,9 +78,7 @@ final class Logins {
         if (user.length() > MAX_NAME_LENGTH || password.length() > MAX_PASSWORD_LENGTH) {
             throw wrongPassword();
         }
-        String description =
-                "login of '%s' from %s".formatted(WebArguments.printable(user), exchange.address());
-        var attempt = new Attempt(user, exchange.network(), description);
+        var attempt = Attempt.of("login", user, exchange);
         requireAllowed(attempt, false);
         try (var _ = admission.enter(method == Authentication.FILE ? HASHES : DIRECTORY)) {
             requireAllowed(attempt, true);
@@ -80,11 +86,8 @@ final class Logins {
             List<String> stamp = accounts.sessionStamp(user, config);
             Account account = check(config, attempt, password);
             if (account == null) {
-                log.failure(description + " failed: wrong user name or password");
+                log.failure(attempt.description() + " failed: wrong user name or password");
                 throw wrongPassword();
-            }
-            synchronized (throttle) {
-                throttle.succeed(user, attempt.network());
             }
             return open(exchange, config, account, stamp);
         }
@@ -92,17 +95,14 @@ final class Logins {
 
     /** Fails unless this is the user's password. Guesses are throttled together with logins. */
     void confirmPassword(Exchange exchange, Identity identity, String password)
-            throws IOException, CommandFailed, InterruptedException {
+            throws CommandFailed, InterruptedException {
         String user = identity.user();
         if (!identity.hasPassword()) {
             throw new CommandFailed(Code.CONFLICT, "SafeKit stores no password for " + user)
                     .advise(
                             "change the password of an LDAP or OpenID Connect user at its provider");
         }
-        String description =
-                "password change of '%s' from %s"
-                        .formatted(WebArguments.printable(user), exchange.address());
-        var attempt = new Attempt(user, exchange.network(), description);
+        var attempt = Attempt.of("password change", user, exchange);
         requireAllowed(attempt, false);
         try (var _ = admission.enter(HASHES)) {
             requireAllowed(attempt, true);
@@ -110,24 +110,28 @@ final class Logins {
                     || check(authenticator.config(), attempt, password) == null) {
                 // UNAUTHENTICATED would tell the client that its session has ended.
                 throw reported(
-                        description,
+                        attempt.description(),
                         new CommandFailed(Code.FORBIDDEN, "the current password is wrong")
                                 .advise(
                                         "try again, or ask an Admin to run %s",
                                         "safekit user passwd " + user));
             }
-            synchronized (throttle) {
-                throttle.succeed(user, attempt.network());
-            }
         }
     }
 
     private @Nullable Account check(WebConfig config, Attempt attempt, String password)
-            throws IOException, CommandFailed {
+            throws CommandFailed {
         try {
-            return config.authentication() == Authentication.FILE
-                    ? accounts.byPassword(attempt.user(), password)
-                    : LdapLogin.check(config, authorities, attempt.user(), password);
+            Account account =
+                    config.authentication() == Authentication.FILE
+                            ? accounts.byPassword(attempt.user(), password)
+                            : LdapLogin.check(config, authorities, attempt.user(), password);
+            if (account != null) {
+                synchronized (throttle) {
+                    throttle.succeed(attempt.user(), attempt.network());
+                }
+            }
+            return account;
         } catch (CommandFailed failed) {
             synchronized (throttle) {
                 throttle.refund(attempt.user(), attempt.network());
@@ -153,7 +157,7 @@ final class Logins {
     }
 
     OpenIdRedirect beginOpenId(Exchange exchange, Arguments<?> arguments)
-            throws IOException, CommandFailed, InterruptedException {
+            throws CommandFailed, InterruptedException {
         WebConfig _ = authenticator.config();
         try (var _ = admission.enter(DIRECTORY)) {
             return openId.begin(arguments.get(GatewayOperations.REDIRECT));
@@ -163,7 +167,7 @@ final class Logins {
     }
 
     SessionInfo finishOpenId(Exchange exchange, Arguments<?> arguments)
-            throws IOException, CommandFailed, InterruptedException {
+            throws CommandFailed, InterruptedException {
         WebConfig config = authenticator.config();
         try (var _ = admission.enter(DIRECTORY)) {
             Account account =
@@ -190,19 +194,11 @@ final class Logins {
             Exchange exchange, WebConfig config, Account account, List<String> stamp) {
         Done _ = logout(exchange);
         String token = authenticator.sessions().open(account, stamp);
-        log.info(
-                "login of '%s' from %s with the role %s"
-                        .formatted(
-                                WebArguments.printable(account.user()),
-                                exchange.address(),
-                                account.role().title()));
+        String login = describe("login", account.user(), exchange);
+        log.info(login + " with the role " + account.role().title());
         var timeout = new Identity.Timeout(config.sessionMaxAge(), config.sessionMaxLifetime());
-        return new Identity(
-                        account.user(),
-                        account.role(),
-                        account.limits(),
-                        timeout,
-                        config.authentication() == Authentication.FILE)
+        boolean hasPassword = config.authentication() == Authentication.FILE;
+        return new Identity(account.user(), account.role(), account.limits(), timeout, hasPassword)
                 .info(token);
     }
 
@@ -210,11 +206,7 @@ final class Logins {
         String token = exchange.envelope(Envelope.SESSION);
         Sessions.Session ended = token == null ? null : authenticator.sessions().close(token);
         if (ended != null) {
-            log.info(
-                    "logout of '%s' from %s"
-                            .formatted(
-                                    WebArguments.printable(ended.account().user()),
-                                    exchange.address()));
+            log.info(describe("logout", ended.account().user(), exchange));
         }
         return new Done();
     }

@@ -1,14 +1,13 @@
 package safekit.node.admin.web.gateway;
 
-import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import safekit.core.web.WebConfig;
 import safekit.node.admin.web.account.Account;
+import safekit.node.admin.web.account.Tokens;
 
 /**
  * The sessions of this node, under the hashes of their tokens. When there are too many, the one
@@ -17,7 +16,6 @@ import safekit.node.admin.web.account.Account;
 final class Sessions {
     static final int MAX_PER_USER = 64;
     private static final int MAX_SESSIONS = 2048;
-    private static final int TOKEN_BYTES = 32;
 
     /**
      * @param stamp the facts at the login whose change ends the session
@@ -46,11 +44,9 @@ final class Sessions {
         } else if (sessions.size() >= MAX_SESSIONS) {
             sessions.pollFirstEntry();
         }
-        byte[] random = new byte[TOKEN_BYTES];
-        new SecureRandom().nextBytes(random);
-        String token = Base64.getUrlEncoder().withoutPadding().encodeToString(random);
+        String token = Tokens.random();
         long now = clock.getAsLong();
-        sessions.put(key(token), new Session(account, stamp, now, now));
+        sessions.put(Tokens.hash(token), new Session(account, stamp, now, now));
         return token;
     }
 
@@ -60,7 +56,7 @@ final class Sessions {
      * @param isActivity restarts the idle time
      */
     synchronized @Nullable Session find(String token, WebConfig config, boolean isActivity) {
-        String key = key(token);
+        String key = Tokens.hash(token);
         Session session = sessions.get(key);
         if (session == null || !timeout(session, config).remaining().isPositive()) {
             sessions.remove(key);
@@ -88,10 +84,6 @@ final class Sessions {
 
     /** Returns the session that has ended; null if there was none. */
     synchronized @Nullable Session close(String token) {
-        return sessions.remove(key(token));
-    }
-
-    private static String key(String token) {
-        return Digest.of(List.of(token));
+        return sessions.remove(Tokens.hash(token));
     }
 }

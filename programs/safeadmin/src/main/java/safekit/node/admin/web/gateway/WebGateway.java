@@ -66,7 +66,7 @@ public final class WebGateway implements AutoCloseable {
                         () -> service.settings().get().node(),
                         authenticator,
                         admission,
-                        new IdempotentActions(admission, System::nanoTime));
+                        new IdempotentActions(admission));
     }
 
     /** Opens the socket. A failure is only logged, because no module depends on the web service. */
@@ -132,8 +132,7 @@ public final class WebGateway implements AutoCloseable {
         }
     }
 
-    private int changePassword(Exchange exchange)
-            throws IOException, CommandFailed, InterruptedException {
+    private int changePassword(Exchange exchange) throws CommandFailed, InterruptedException {
         Identity identity = identify(exchange, true);
         Arguments<?> arguments =
                 WebArguments.parse(
@@ -146,7 +145,7 @@ public final class WebGateway implements AutoCloseable {
     }
 
     private Result loginStep(Exchange exchange, Arguments<?> arguments)
-            throws IOException, CommandFailed, InterruptedException {
+            throws CommandFailed, InterruptedException {
         Operation<?> operation = arguments.operation();
         if (operation.equals(GatewayOperations.LOGIN)) {
             return logins.login(exchange, arguments);
@@ -161,8 +160,7 @@ public final class WebGateway implements AutoCloseable {
     }
 
     /** Strangers have a rate limit of their own, so that they cannot use up that of users. */
-    private Identity identify(Exchange exchange, boolean isActivity)
-            throws IOException, CommandFailed {
+    private Identity identify(Exchange exchange, boolean isActivity) throws CommandFailed {
         Identity identity;
         try {
             identity = authenticator.identify(exchange, isActivity);

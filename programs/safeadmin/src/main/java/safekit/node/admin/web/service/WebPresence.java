@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import safekit.api.web.WebSettings;
+import safekit.linux.concurrent.Deadline;
 
 /** Where the web service says that it listens, or why it cannot. Thread-safe. */
 public final class WebPresence {
@@ -69,14 +70,10 @@ public final class WebPresence {
     /** Returns whether the service listens as these settings say before the timeout. */
     synchronized boolean awaitListening(WebSettings settings, Duration timeout)
             throws InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (!isListening(settings)) {
-            long left = deadline - System.nanoTime();
-            if (left <= 0) {
-                return false;
-            }
-            TimeUnit.NANOSECONDS.timedWait(this, left);
+        Deadline deadline = Deadline.after(timeout);
+        while (!isListening(settings) && !deadline.hasPassed()) {
+            TimeUnit.NANOSECONDS.timedWait(this, deadline.remainingNanos());
         }
-        return true;
+        return isListening(settings);
     }
 }

@@ -1,13 +1,10 @@
 package safekit.node.admin.web.service;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
@@ -16,6 +13,9 @@ import safekit.api.web.WebSettings;
 import safekit.api.web.WebSettings.Transport;
 import safekit.core.diagnostics.problem.Fix;
 import safekit.core.diagnostics.problem.ProblemCode;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.PeriodicTask;
 import safekit.linux.file.DurableFile;
 import safekit.node.admin.service.ServiceControl;
 import safekit.node.admin.service.ServiceControl.State;
@@ -44,7 +44,8 @@ public final class WebService implements AutoCloseable {
     private final WebSettingsSource source;
     private final WebPresence presence;
     private final ServiceControl control;
-    private final Semaphore changed = new Semaphore(0);
+    private final PeriodicTask checks =
+            new PeriodicTask("web service", CHECK_INTERVAL, this::check);
 
     /** Exists while the node is set up. The unit depends on it, and firewallcfg reads the port. */
     private final Path configured;
@@ -57,7 +58,7 @@ public final class WebService implements AutoCloseable {
 
     // Guarded by this.
     private ProblemBoard board = new ProblemBoard();
-    private long lastInOrder = System.nanoTime();
+    private Deadline gracePeriod = Deadline.after(START_TIMEOUT);
     private @Nullable String lastError;
     private boolean closed;
 
@@ -83,25 +84,13 @@ public final class WebService implements AutoCloseable {
     /** Begins to watch the service. */
     public synchronized void start(ProblemBoard problems) {
         board = problems;
-        source.addListener(changed::release);
-        Thread.ofPlatform().name("web service").daemon().start(this::watch);
+        source.addListener(checks::wake);
+        checks.start();
     }
 
-    private void watch() {
-        try {
-            while (check()) {
-                boolean _ = changed.tryAcquire(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-                changed.drainPermits();
-            }
-        } catch (InterruptedException ended) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Returns false when this object is closed. */
-    synchronized boolean check() {
+    synchronized void check() {
         if (closed) {
-            return false;
+            return;
         }
         try {
             boolean isSetUp = refreshSettings() != null;
@@ -119,7 +108,6 @@ public final class WebService implements AutoCloseable {
             lastError = e.toString();
             report(lastError);
         }
-        return true;
     }
 
     /** Returns null if the node is not set up. Starts the service if it has just become so. */
@@ -145,9 +133,9 @@ public final class WebService implements AutoCloseable {
 
     private synchronized void report(@Nullable String cause) {
         if (cause == null) {
-            lastInOrder = System.nanoTime();
+            gracePeriod = Deadline.after(START_TIMEOUT);
             board.clear(PROBLEM_KEY);
-        } else if (System.nanoTime() - lastInOrder > START_TIMEOUT.toNanos()) {
+        } else if (gracePeriod.hasPassed()) {
             board.raise(
                     PROBLEM_KEY,
                     ProblemCode.WEB_SERVICE_DOWN
@@ -228,12 +216,7 @@ public final class WebService implements AutoCloseable {
             Files.deleteIfExists(stopped.file());
             control.start();
         }
-        try {
-            awaitListening(current);
-        } catch (InterruptedException ended) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while the web service was starting");
-        }
+        awaitListening(current);
         report(null);
     }
 
@@ -253,10 +236,10 @@ public final class WebService implements AutoCloseable {
         return current;
     }
 
-    private void awaitListening(WebSettings current)
-            throws IOException, CommandFailed, InterruptedException {
+    private void awaitListening(WebSettings current) throws IOException, CommandFailed {
         long begin = System.nanoTime();
-        while (!presence.awaitListening(current, Duration.ofSeconds(1))) {
+        while (!Interrupts.orFail(
+                "the web service", () -> presence.awaitListening(current, Duration.ofSeconds(1)))) {
             State state = control.state();
             Duration waited = Duration.ofNanos(System.nanoTime() - begin);
             if (hasFailedToStart(state, presence.find(current), waited)) {
@@ -295,7 +278,7 @@ public final class WebService implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        changed.release();
+        checks.close();
         try {
             control.release();
         } catch (IOException e) {

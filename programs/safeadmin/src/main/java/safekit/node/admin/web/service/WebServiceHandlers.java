@@ -16,22 +16,8 @@ import safekit.node.admin.web.account.SharedEntries;
 import safekit.node.admin.web.certificate.Certificates;
 
 /** The handlers of {@link WebOperations}. */
-public final class WebServiceHandlers {
-    private final WebService service;
-    private final Accounts accounts;
-    private final SharedEntries entries;
-    private final Certificates certificates;
-
-    public WebServiceHandlers(
-            WebService service,
-            Accounts accounts,
-            SharedEntries entries,
-            Certificates certificates) {
-        this.service = service;
-        this.accounts = accounts;
-        this.entries = entries;
-        this.certificates = certificates;
-    }
+public record WebServiceHandlers(
+        WebService service, Accounts accounts, SharedEntries entries, Certificates certificates) {
 
     public void register(Handlers handlers) {
         handlers.add(WebOperations.CONFIGURE, this::configure);

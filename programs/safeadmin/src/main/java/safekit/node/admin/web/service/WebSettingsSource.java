@@ -147,13 +147,7 @@ public final class WebSettingsSource {
     /** The console at this node's first address in the cluster; null if it is not set up. */
     public @Nullable String consoleUrl() {
         WebSettings now = current();
-        String address = clusterAddresses().stream().findFirst().orElse(now.node());
-        String host = address.contains(":") ? "[" + address + "]" : address;
-        return switch (now.transport()) {
-            case NONE -> null;
-            case HTTP -> "http://%s:%d/console/".formatted(host, PublicPages.PORT);
-            case HTTPS -> "https://%s:%d/console/".formatted(host, now.httpsPort());
-        };
+        return now.transport() == Transport.NONE ? null : url(now, now.node()) + "/console/";
     }
 
     private List<String> hostNames(WebConfig config) {
@@ -173,8 +167,11 @@ public final class WebSettingsSource {
 
     /** Where clients reach the service with these settings. */
     String url(WebSettings settings) {
-        List<String> addresses = clusterAddresses();
-        String host = addresses.isEmpty() ? hostName() : addresses.getFirst();
+        return url(settings, hostName());
+    }
+
+    private String url(WebSettings settings, String defaultHost) {
+        String host = clusterAddresses().stream().findFirst().orElse(defaultHost);
         boolean plain = settings.transport() == Transport.HTTP;
         return "%s://%s:%s"
                 .formatted(

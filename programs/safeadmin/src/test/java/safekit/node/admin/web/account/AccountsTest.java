@@ -210,7 +210,7 @@ class AccountsTest {
 
         assertThat(cluster.node("a").accounts.byApiKey(token))
                 .isEqualTo(new Account("ci", Role.CONTROL));
-        assertThat(accounts.byApiKey(ApiKeys.sha256(token))).isNull();
+        assertThat(accounts.byApiKey(Tokens.hash(token))).isNull();
         assertThat(Files.readString(stored())).doesNotContain(token);
         assertThat(node.run(KEY_LIST.arguments()).keys())
                 .extracting(ApiKeyList.Key::name)

@@ -1,6 +1,7 @@
 package safekit.node.admin.web.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
@@ -150,7 +151,7 @@ class WebServiceTest {
             Files.deleteIfExists(file("configured"));
             configure(OPEN_TO_ALL);
 
-            assertThat(service.check()).isTrue();
+            assertThatCode(service::check).doesNotThrowAnyException();
 
             assertThat(file("configured")).exists();
             assertThat(service.status().state()).isEqualTo(State.STOPPED);
