@@ -220,17 +220,14 @@ final class Usage {
                     null, bare(option), option.type() != Parameter.Type.FLAG, described(option));
         }
         refuse(arguments.stream().filter(this::isGlued).toList());
+        DefaultParser parser =
+                DefaultParser.builder()
+                        .setAllowPartialMatching(false)
+                        .setStripLeadingAndTrailingQuotes(false)
+                        .get();
+        String[] words = arguments.toArray(String[]::new);
         try {
-            CommandLine parsed =
-                    DefaultParser.builder()
-                            .setAllowPartialMatching(false)
-                            .setStripLeadingAndTrailingQuotes(false)
-                            .get()
-                            .parse(
-                                    options,
-                                    null,
-                                    NonOptionAction.SKIP,
-                                    arguments.toArray(String[]::new));
+            CommandLine parsed = parser.parse(options, null, NonOptionAction.SKIP, words);
             refuse(parsed.getArgList().stream().filter(Usage::isOption).toList());
             return parsed;
         } catch (MissingArgumentException e) {

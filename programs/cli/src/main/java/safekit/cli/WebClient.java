@@ -11,7 +11,11 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -21,9 +25,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLContext;
 import safekit.api.CommandFailed;
 import safekit.api.web.Envelope;
+import safekit.core.web.Pem;
 import safekit.linux.client.HttpCaller;
+import safekit.linux.client.TlsTrust;
 import safekit.linux.concurrent.Threads;
 import tools.jackson.core.JacksonException;
 import tools.jackson.jr.ob.JSON;
@@ -32,6 +39,7 @@ import tools.jackson.jr.ob.JSON;
 final class WebClient implements AutoCloseable {
     static final String KEY = "SAFEKIT_API_KEY";
     static final String KEY_FILE = "SAFEKIT_API_KEY_FILE";
+    static final String CA_FILE = "SAFEKIT_CACERT";
 
     private static final String PATH = "/api/v1.0/commands";
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
@@ -56,10 +64,8 @@ final class WebClient implements AutoCloseable {
     WebClient(Path safe, Map<String, String> environment, Duration silence) throws IOException {
         this.silence = silence;
         key = apiKey(environment);
-        String cas = environment.getOrDefault(TrustedCas.VARIABLE, "");
-        http =
-                new HttpCaller(
-                        TrustedCas.context(safe, cas), CONNECT_TIMEOUT, ProxySelector.getDefault());
+        String cas = environment.getOrDefault(CA_FILE, "");
+        http = new HttpCaller(trustedCas(safe, cas), CONNECT_TIMEOUT, ProxySelector.getDefault());
     }
 
     /** The API key; empty if none is given, which a server without authentication accepts. */
@@ -84,7 +90,7 @@ final class WebClient implements AutoCloseable {
     }
 
     /** The file that an environment variable names. */
-    static Path namedFile(String variable, String value) throws IOException {
+    private static Path namedFile(String variable, String value) throws IOException {
         Path file = Path.of(value);
         if (!Files.isReadable(file) || Files.isDirectory(file)) {
             throw new IOException(variable + " names " + value + ", which is not a readable file");
@@ -196,5 +202,60 @@ final class WebClient implements AutoCloseable {
     public void close() {
         http.close();
         reader.shutdownNow();
+    }
+
+    /**
+     * Trusts the named file, this installation's cacert.crt, and the system's CAs.
+     *
+     * @param named the value of SAFEKIT_CACERT; may be empty
+     */
+    private static SSLContext trustedCas(Path safe, String named) throws IOException {
+        try {
+            var trusted = new ArrayList<Certificate>();
+            if (!named.isEmpty()) {
+                trusted.addAll(readCas(namedFile(CA_FILE, named)));
+            }
+            addIfUsable(safe.resolve("web/conf/cacert.crt"), trusted);
+            try {
+                trusted.addAll(TlsTrust.systemCas());
+            } catch (IOException e) {
+                System.err.println("Warning: " + e.getMessage());
+            }
+            return TlsTrust.context(trusted);
+        } catch (GeneralSecurityException e) {
+            throw new IOException("TLS cannot be set up: " + e.getMessage(), e);
+        }
+    }
+
+    private static void addIfUsable(Path file, List<Certificate> trusted) {
+        try {
+            if (Files.isReadable(file)) {
+                trusted.addAll(readCas(file));
+            }
+        } catch (IOException e) {
+            System.err.println("Warning: " + e.getMessage());
+        }
+    }
+
+    /** Reads a file in PEM or DER. */
+    private static List<Certificate> readCas(Path file) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        var certificates = new ArrayList<Certificate>();
+        try {
+            for (Pem block : Pem.parse(bytes)) {
+                if (block.label().equals(Pem.CERTIFICATE)) {
+                    certificates.addAll(TlsTrust.certificates(block.der()));
+                }
+            }
+            if (certificates.isEmpty()) {
+                certificates.addAll(TlsTrust.certificates(bytes));
+            }
+        } catch (CertificateException | Pem.Malformed e) {
+            throw new IOException(file + " is not a file of CA certificates: " + e.getMessage(), e);
+        }
+        if (certificates.isEmpty()) {
+            throw new IOException(file + " contains no certificate");
+        }
+        return certificates;
     }
 }

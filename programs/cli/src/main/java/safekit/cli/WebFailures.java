@@ -69,7 +69,7 @@ final class WebFailures {
             return new CommandFailed(Code.UNREACHABLE, certificate + " is from an unknown CA")
                     .advise(
                             "copy SAFE/web/conf/cacert.crt from that cluster, and set "
-                                    + TrustedCas.VARIABLE
+                                    + WebClient.CA_FILE
                                     + " to the path of the copy");
         }
         CertificateException refused = cause(failure, CertificateException.class);

@@ -45,8 +45,7 @@ class OtherClusterTest {
     @TempDir Path safe;
 
     private final Map<String, String> environment =
-            new HashMap<>(
-                    Map.of(WebClient.KEY, "sk_secret", TrustedCas.VARIABLE, keys + "/ca.crt"));
+            new HashMap<>(Map.of(WebClient.KEY, "sk_secret", WebClient.CA_FILE, keys + "/ca.crt"));
     private Duration silence = Duration.ofSeconds(30);
 
     private record Outcome(int code, String out, String err) {}
@@ -144,7 +143,7 @@ class OtherClusterTest {
     void a_bad_certificate_gets_no_request(String name, boolean trusted, String message)
             throws Exception {
         if (!trusted) {
-            environment.remove(TrustedCas.VARIABLE);
+            environment.remove(WebClient.CA_FILE);
         }
         try (var server = new CannedServer(keys.resolve(name), answer("{\"exit\":0}"))) {
             Outcome outcome = run(server.url, "level");

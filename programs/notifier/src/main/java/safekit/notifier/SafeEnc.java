@@ -1,13 +1,15 @@
 package safekit.notifier;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
@@ -80,16 +82,12 @@ public final class SafeEnc {
             }
             return;
         }
-        try (FileChannel out =
-                FileChannel.open(
-                        Path.of(file),
-                        Set.of(
-                                StandardOpenOption.CREATE,
-                                StandardOpenOption.WRITE,
-                                StandardOpenOption.TRUNCATE_EXISTING),
-                        PosixFilePermissions.asFileAttribute(
-                                PosixFilePermissions.fromString("rw-------")))) {
-            Channels.newOutputStream(out).write(bytes);
+        var options = Set.of(CREATE, WRITE, TRUNCATE_EXISTING);
+        var mode =
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+        try (var out =
+                Channels.newOutputStream(Files.newByteChannel(Path.of(file), options, mode))) {
+            out.write(bytes);
         }
     }
 }

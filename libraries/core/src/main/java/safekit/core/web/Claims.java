@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** Selects, merges and describes the claims of an OpenID Connect login. */
+/** Selects, merges, matches and describes the claims of an OpenID Connect login. */
 public final class Claims {
     /** Each of these counts only if the provider sets the claim {@code NAME_verified}. */
     private static final List<String> VERIFIABLE = List.of("email", "phone_number");
@@ -105,5 +106,38 @@ public final class Claims {
         } else {
             names.add(path);
         }
+    }
+
+    /**
+     * A rule is a condition on claims, such as {@code roles:SKAdmin} or {@code
+     * realm_access.roles:SKAdmin}. Claim names and values may themselves contain colons and dots,
+     * so a rule is compared with the claims that exist instead of being split.
+     */
+    public static boolean isRule(String rule) {
+        return rule.indexOf(':') > 0 && !rule.endsWith(":");
+    }
+
+    /** Whether the rule's claim equals its value, or is a list that contains it. */
+    public static boolean matches(String rule, Map<?, ?> claims) {
+        for (Map.Entry<?, ?> claim : claims.entrySet()) {
+            String name = String.valueOf(claim.getKey());
+            if (rule.startsWith(name + ":")
+                    && contains(claim.getValue(), rule.substring(name.length() + 1))) {
+                return true;
+            }
+            if (rule.startsWith(name + ".")
+                    && claim.getValue() instanceof Map<?, ?> nested
+                    && matches(rule.substring(name.length() + 1), nested)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean contains(@Nullable Object claim, String value) {
+        if (claim instanceof List<?> values) {
+            return values.stream().anyMatch(each -> contains(each, value));
+        }
+        return claim != null && !(claim instanceof Map) && claim.toString().equals(value);
     }
 }

@@ -37,12 +37,10 @@ public final class WebConfig {
 
     private WebConfig(Map<String, Define> defines) throws InvalidLine {
         this.defines = Map.copyOf(defines);
-        httpsPort = number(defines, "httpsport", DEFAULT_HTTPS_PORT, 65_535);
-        sessionSeconds =
-                number(defines, "SessionMaxAge", DEFAULT_SESSION_SECONDS, MAX_SESSION_SECONDS);
+        httpsPort = number("httpsport", DEFAULT_HTTPS_PORT, 65_535);
+        sessionSeconds = number("SessionMaxAge", DEFAULT_SESSION_SECONDS, MAX_SESSION_SECONDS);
         lifetimeSeconds =
                 number(
-                        defines,
                         "SessionMaxLifetime",
                         Math.max(DEFAULT_LIFETIME_SECONDS, sessionSeconds),
                         MAX_SESSION_SECONDS);
@@ -116,7 +114,7 @@ public final class WebConfig {
     }
 
     private void checkPorts() throws InvalidLine {
-        if (number(defines, "httpport", HTTP_PORT, 65_535) != HTTP_PORT) {
+        if (number("httpport", HTTP_PORT, 65_535) != HTTP_PORT) {
             throw invalid(
                     "httpport",
                     "httpport cannot be changed, because health checks use port 9010;"
@@ -144,8 +142,7 @@ public final class WebConfig {
         return DefineLines.invalid(define == null ? 1 : define.line(), reason);
     }
 
-    private static int number(Map<String, Define> defines, String name, int usual, int max)
-            throws InvalidLine {
+    private int number(String name, int usual, int max) throws InvalidLine {
         Define define = defines.get(DefineLines.key(name));
         if (define == null) {
             return usual;

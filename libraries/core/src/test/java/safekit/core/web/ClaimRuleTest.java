@@ -33,6 +33,6 @@ class ClaimRuleTest {
         "realm_access:{roles=[SKAdmin]}, false"
     })
     void aRuleMatchesOnlyTheExactValueOfItsClaim(String rule, boolean matches) {
-        assertThat(ClaimRule.matches(rule, CLAIMS)).isEqualTo(matches);
+        assertThat(Claims.matches(rule, CLAIMS)).isEqualTo(matches);
     }
 }

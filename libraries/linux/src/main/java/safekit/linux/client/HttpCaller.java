@@ -104,14 +104,10 @@ public final class HttpCaller implements AutoCloseable {
         URI url = request.uri();
         String literal = address.getHostAddress();
         String port = url.getPort() < 0 ? "" : ":" + url.getPort();
-        String target =
-                "%s://%s%s%s%s"
-                        .formatted(
-                                url.getScheme(),
-                                literal.contains(":") ? "[" + literal + "]" : literal,
-                                port,
-                                Objects.requireNonNullElse(url.getRawPath(), ""),
-                                url.getRawQuery() == null ? "" : "?" + url.getRawQuery());
+        String host = literal.contains(":") ? "[" + literal + "]" : literal;
+        String path = Objects.requireNonNullElse(url.getRawPath(), "");
+        String query = url.getRawQuery() == null ? "" : "?" + url.getRawQuery();
+        String target = url.getScheme() + "://" + host + port + path + query;
         return HttpRequest.newBuilder(request, (_, _) -> true)
                 .uri(URI.create(target))
                 .header("Host", url.getHost() + port)

@@ -31,12 +31,9 @@ final class NamedServer extends SSLContextSpi {
         String name = host.replaceFirst("\\.$", "");
         SSLParameters parameters = tls.getDefaultSSLParameters();
         parameters.setServerNames(List.of(new SNIHostName(name)));
+        var named = new NamedServer(tls, name);
         client.sslParameters(parameters)
-                .sslContext(
-                        new SSLContext(
-                                new NamedServer(tls, name),
-                                tls.getProvider(),
-                                tls.getProtocol()) {});
+                .sslContext(new SSLContext(named, tls.getProvider(), tls.getProtocol()) {});
     }
 
     @Override

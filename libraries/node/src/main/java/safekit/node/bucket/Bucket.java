@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URL;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Map;
@@ -156,14 +157,11 @@ public final class Bucket implements AutoCloseable {
     private ResponseInputStream transmit(
             URL target, String method, Map<String, String> headers, byte @Nullable [] body)
             throws IOException {
+        var content = body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body);
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(URI.create(target.toString()))
                         .header("Cache-Control", "no-cache")
-                        .method(
-                                method,
-                                body == null
-                                        ? HttpRequest.BodyPublishers.noBody()
-                                        : HttpRequest.BodyPublishers.ofByteArray(body));
+                        .method(method, content);
         headers.forEach(
                 (name, value) -> {
                     if (!name.equalsIgnoreCase("Host")

@@ -67,12 +67,8 @@ final class WebEntrance implements HttpHandler, AutoCloseable {
             // Never to a host that only the client has named.
             host = literal(exchange.getLocalAddress().getAddress());
         }
-        String location =
-                "https://%s:%s%s"
-                        .formatted(
-                                host.contains(":") ? "[" + host + "]" : host,
-                                target.port(),
-                                pathAndQuery(exchange));
+        String authority = (host.contains(":") ? "[" + host + "]" : host) + ":" + target.port();
+        String location = "https://" + authority + pathAndQuery(exchange);
         Answer.plain(TEMPORARY_REDIRECT, "The SafeKit web service uses HTTPS.\n")
                 .with("Location", location)
                 .send(exchange);

@@ -200,12 +200,9 @@ public record Logins(Safeadmin safeadmin) {
                         + client.authority()
                         + exchange.proxyPrefix()
                         + OPENID_PATH;
-        OpenIdRedirect redirect =
-                safeadmin.ask(
-                        exchange,
-                        GatewayOperations.OPENID_BEGIN
-                                .arguments()
-                                .with(GatewayOperations.REDIRECT, back));
+        var begin =
+                GatewayOperations.OPENID_BEGIN.arguments().with(GatewayOperations.REDIRECT, back);
+        OpenIdRedirect redirect = safeadmin.ask(exchange, begin);
         exchange.setCookie(OPENID_COOKIE, redirect.binding(), OPENID_PATH, OPENID_SECONDS);
         exchange.setCookie(NEXT_COOKIE, next, OPENID_PATH, OPENID_SECONDS);
         exchange.redirect(redirect.url());

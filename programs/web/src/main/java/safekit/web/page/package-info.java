@@ -1,2 +1,2 @@
-/** Logging in and out, and the few pages that the service has. */
+/** Routing by path, logging in and out, and the service's own pages. */
 package safekit.web.page;

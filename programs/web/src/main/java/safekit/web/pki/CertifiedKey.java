@@ -64,13 +64,11 @@ record CertifiedKey(X509CertificateHolder certificate, PrivateKey key) {
                         .addRDN(BCStyle.O, CertificateFacts.ORGANIZATION)
                         .addRDN(BCStyle.CN, "SafeKit cluster CA " + id)
                         .build();
+        var usage = new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign);
         X509v3CertificateBuilder builder =
                 builder(name, name, keys, now, CA_LIFETIME)
                         .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
-                        .addExtension(
-                                Extension.keyUsage,
-                                true,
-                                new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
+                        .addExtension(Extension.keyUsage, true, usage);
         return new CertifiedKey(sign(builder, keys.getPrivate()), keys.getPrivate());
     }
 
@@ -86,22 +84,17 @@ record CertifiedKey(X509CertificateHolder certificate, PrivateKey key) {
         var alternatives =
                 new GeneralNames(
                         names.stream().map(CertifiedKey::generalName).toArray(GeneralName[]::new));
+        var usage = new KeyUsage(KeyUsage.digitalSignature);
+        var purpose = new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth);
+        var caKey = certificate.getSubjectPublicKeyInfo();
+        var caId = new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(caKey);
         X509v3CertificateBuilder builder =
                 builder(certificate.getSubject(), subject, keys, now, SERVER_LIFETIME)
                         .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
-                        .addExtension(
-                                Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
-                        .addExtension(
-                                Extension.extendedKeyUsage,
-                                false,
-                                new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth))
+                        .addExtension(Extension.keyUsage, true, usage)
+                        .addExtension(Extension.extendedKeyUsage, false, purpose)
                         .addExtension(Extension.subjectAlternativeName, false, alternatives)
-                        .addExtension(
-                                Extension.authorityKeyIdentifier,
-                                false,
-                                new JcaX509ExtensionUtils()
-                                        .createAuthorityKeyIdentifier(
-                                                certificate.getSubjectPublicKeyInfo()));
+                        .addExtension(Extension.authorityKeyIdentifier, false, caId);
         return new CertifiedKey(sign(builder, key), keys.getPrivate());
     }
 

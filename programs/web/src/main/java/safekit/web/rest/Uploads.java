@@ -43,10 +43,8 @@ final class Uploads {
         SessionInfo caller = safeadmin.ask(exchange, GatewayOperations.ME.arguments());
         Role role = route.operation().role();
         if (!caller.role().includes(role)) {
-            throw new HttpProblem(
-                            Code.FORBIDDEN,
-                            "%s needs the role %s"
-                                    .formatted(route.operation().name(), role.title()))
+            String message = route.operation().name() + " needs the role " + role.title();
+            throw new HttpProblem(Code.FORBIDDEN, message)
                     .because("%s has the role %s".formatted(caller.user(), caller.role().title()));
         }
     }

@@ -222,13 +222,10 @@ public final class OpenApi {
                     case RESULT, JOB_STATUS -> success(object(Exchange.JSON, content(result)));
                     case JOB -> jobResponses(route);
                     case ARCHIVE -> success(object("application/zip", object()));
-                    case FILE ->
-                            success(
-                                    object(
-                                            Exchange.JSON,
-                                            content(result),
-                                            Exchange.BINARY,
-                                            object()));
+                    case FILE -> {
+                        var json = content(result);
+                        yield success(object(Exchange.JSON, json, Exchange.BINARY, object()));
+                    }
                     case LOG -> {
                         var types = object(Exchange.JSON, content(result));
                         types.putAll(object("text/plain", object(), "text/csv", object()));

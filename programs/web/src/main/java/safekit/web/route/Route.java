@@ -119,8 +119,7 @@ public record Route(
                 fields.putIfAbsent("expect", EXPECT);
             }
             fields.put(ACCEPT.key(), ACCEPT);
-            // Without a job there is nothing to wait for, but a script need not know which is
-            // which.
+            // Also accepted without a job, so that a script need not know which actions are jobs.
             fields.put(WAIT.key(), WAIT);
         } else if (operation.equals(JobOperations.SHOW)) {
             fields.put(WAIT.key(), WAIT);

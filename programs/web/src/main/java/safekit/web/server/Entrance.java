@@ -8,6 +8,8 @@ import java.util.function.Supplier;
 import java.util.logging.Level;
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.io.EofException;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
@@ -21,6 +23,7 @@ import safekit.web.http.Exchange;
 import safekit.web.http.Exchange.Client;
 import safekit.web.http.HttpProblem;
 import safekit.web.http.Limits;
+import safekit.web.page.Site;
 
 /** Receives every request: identifies the client, applies the common checks, and reports errors. */
 final class Entrance extends Handler.Abstract {
@@ -73,7 +76,7 @@ final class Entrance extends Handler.Abstract {
             fail(request, response, callback, problem);
         } catch (IOException e) {
             if (e instanceof HttpException || e.getCause() instanceof HttpException) {
-                fail(request, response, callback, JettyErrors.problem(400));
+                fail(request, response, callback, problem(400));
             } else {
                 callback.failed(new EofException(e));
             }
@@ -82,7 +85,7 @@ final class Entrance extends Handler.Abstract {
             if (status == 500) {
                 Logs.SERVICE.log(Level.SEVERE, "failed to answer " + describe(request), e);
             }
-            fail(request, response, callback, JettyErrors.problem(status));
+            fail(request, response, callback, problem(status));
         }
     }
 
@@ -146,7 +149,7 @@ final class Entrance extends Handler.Abstract {
         }
     }
 
-    static void addSecurityHeaders(Response response) {
+    private static void addSecurityHeaders(Response response) {
         response.getHeaders()
                 .put("Content-Security-Policy", POLICY)
                 .put("X-Content-Type-Options", "nosniff")
@@ -173,5 +176,35 @@ final class Entrance extends Handler.Abstract {
                                     Response.getContentBytesWritten(response),
                                     NanoTime.millisSince(request.getBeginNanoTime())));
         }
+    }
+
+    /** Gives Jetty's own errors the same form as all others. They never quote the request. */
+    static boolean handleError(Request request, Response response, Callback callback) {
+        addSecurityHeaders(response);
+        // Jetty closes the connection, but announces that only if it has read the request line.
+        if (request.getConnectionMetaData().getHttpVersion() != HttpVersion.HTTP_2) {
+            response.getHeaders().put("Connection", "close");
+        }
+        HttpProblem problem = problem(response.getStatus());
+        response.write(true, Exchange.prepareError(response, problem, ""), callback);
+        return true;
+    }
+
+    private static HttpProblem problem(int status) {
+        return switch (status) {
+            case 414, 431 ->
+                    new HttpProblem(status, Code.TOO_LARGE, "the URL and headers are too large")
+                            .because("the limit is %d KiB".formatted(Limits.HEADER_BYTES >> 10));
+            case 500 ->
+                    new HttpProblem(Code.INTERNAL, "the web service has failed")
+                            .advise("see its log with %s", "journalctl -u safewebserver");
+            case 400 ->
+                    HttpProblem.invalid("the request is malformed")
+                            .advise(
+                                    "check the headers, and the path for .., // and invalid escapes");
+            default ->
+                    new HttpProblem(status, Code.INVALID_ARGUMENT, "the request cannot be served")
+                            .because(HttpStatus.getMessage(status));
+        };
     }
 }

@@ -25,6 +25,7 @@ import safekit.api.web.WebSettings;
 import safekit.api.web.WebSettings.TlsIdentity;
 import safekit.api.web.WebSettings.Transport;
 import safekit.web.http.Limits;
+import safekit.web.page.Site;
 
 /** Jetty on one port: that of HTTPS, or a loopback port for the requests that safeadmin relays. */
 final class Listener implements AutoCloseable {
@@ -61,7 +62,7 @@ final class Listener implements AutoCloseable {
         server.addConnector(connector);
         var entrance = new Entrance(settings, limits, relayToken, connections, site);
         server.setHandler(entrance);
-        server.setErrorHandler(new JettyErrors());
+        server.setErrorHandler(Entrance::handleError);
         server.setRequestLog(entrance::logAccess);
         start();
     }

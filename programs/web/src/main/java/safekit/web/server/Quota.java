@@ -8,6 +8,7 @@ import java.util.concurrent.locks.ReentrantLock;
 final class Quota {
     private final int total;
     private final int perAddress;
+    // Not synchronized: a virtual thread can hang on a monitor (decision 051).
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, Integer> byAddress = new HashMap<>();
     private int used;

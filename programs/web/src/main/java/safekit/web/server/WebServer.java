@@ -19,6 +19,7 @@ import safekit.web.daemon.Safeadmin;
 import safekit.web.http.HttpProblem;
 import safekit.web.http.Json;
 import safekit.web.http.Limits;
+import safekit.web.page.Site;
 
 /**
  * Keeps the listener in line with the settings from safeadmin, and reports to safeadmin where it

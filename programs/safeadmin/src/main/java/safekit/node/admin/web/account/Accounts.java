@@ -293,14 +293,11 @@ public final class Accounts {
             try {
                 Object _ = locked(check);
             } catch (CommandFailed broken) {
+                String error = broken.problem().message() + ": " + broken.problem().cause();
                 problems.add(
                         ProblemCode.WEB_FILE_INVALID
                                 .here()
-                                .with(
-                                        "error",
-                                        broken.problem().message()
-                                                + ": "
-                                                + broken.problem().cause())
+                                .with("error", error)
                                 .fixedBy(Fix.run(RESTART).when("when.corrected")));
             }
         }

@@ -150,12 +150,9 @@ final class CertificateCheck {
     private void checkDates(CertificateFacts certificate) {
         Validity validity = CertificateRules.validity(certificate, now);
         if (validity != Validity.VALID) {
-            (validity == Validity.EXPIRING ? warnings : errors)
-                    .add(
-                            "the certificate '%s' %s"
-                                    .formatted(
-                                            certificate.subject(),
-                                            CertificateRules.describe(certificate, now)));
+            String dates = CertificateRules.describe(certificate, now);
+            List<String> findings = validity == Validity.EXPIRING ? warnings : errors;
+            findings.add("the certificate '%s' %s".formatted(certificate.subject(), dates));
         }
     }
 

@@ -14,7 +14,7 @@ import safekit.node.home.Home;
 
 /** Issues certificates by running {@code safekit.web.pki.Main}, which describes the protocol. */
 record PkiProcess(Home home) implements Issuer {
-    private static final Duration TIMEOUT = Duration.ofSeconds(120);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @Override
     public Issued issue(@Nullable CertifiedKey ca, List<String> hosts, Instant now)

@@ -121,12 +121,9 @@ final class OpenIdProvider {
                         new AuthorizationCode(code),
                         URI.create(attempt.redirect()),
                         new CodeVerifier(attempt.verifier()));
-        HTTPResponse response =
-                client.send(
-                        new TokenRequest.Builder(
-                                        metadata.getTokenEndpointURI(), authentication(), grant)
-                                .build()
-                                .toHTTPRequest());
+        var request =
+                new TokenRequest.Builder(metadata.getTokenEndpointURI(), authentication(), grant);
+        HTTPResponse response = client.send(request.build().toHTTPRequest());
         try {
             if (response.getStatusCode() != HTTPResponse.SC_OK) {
                 throw refusal(response);
@@ -175,13 +172,9 @@ final class OpenIdProvider {
         algorithms.addAll(JWSAlgorithm.Family.EC);
         try {
             JWKSet keys = JWKSet.parse(client.get(metadata.getJWKSetURI()));
-            IDTokenValidator validator =
-                    new IDTokenValidator(
-                            metadata.getIssuer(),
-                            clientId,
-                            new JWSVerificationKeySelector<>(
-                                    algorithms, new ImmutableJWKSet<>(keys)),
-                            null);
+            var selector =
+                    new JWSVerificationKeySelector<>(algorithms, new ImmutableJWKSet<>(keys));
+            var validator = new IDTokenValidator(metadata.getIssuer(), clientId, selector, null);
             return new HashMap<>(
                     validator.validate(token, new Nonce(attempt.nonce())).toJSONObject());
         } catch (java.text.ParseException _) {
@@ -199,11 +192,9 @@ final class OpenIdProvider {
     private Map<String, Object> userInfo(
             ProviderClient client, OIDCTokens tokens, @Nullable Object subject)
             throws CommandFailed {
-        HTTPResponse response =
-                client.send(
-                        new UserInfoRequest(
-                                        metadata.getUserInfoEndpointURI(), tokens.getAccessToken())
-                                .toHTTPRequest());
+        var request =
+                new UserInfoRequest(metadata.getUserInfoEndpointURI(), tokens.getAccessToken());
+        HTTPResponse response = client.send(request.toHTTPRequest());
         if (response.getStatusCode() != HTTPResponse.SC_OK) {
             throw ProviderClient.unusable(
                     "its UserInfo endpoint answers with status " + response.getStatusCode());

@@ -9,14 +9,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Role;
-import safekit.core.web.ClaimRule;
 import safekit.core.web.Claims;
 import safekit.core.web.WebConfig;
 
 /**
  * The Define lines for OpenID Connect.
  *
- * @param rules the {@link ClaimRule} of each role, from the highest role to the lowest
+ * @param rules the claim rule of each role, from the highest role to the lowest
  * @param trustedClaims may decide a role although they are mutable or unverified
  */
 record OpenIdSettings(
@@ -85,7 +84,7 @@ record OpenIdSettings(
             String define = role.title() + "Claim";
             if (config.has(define)) {
                 String rule = required(config, define);
-                if (!ClaimRule.isWellFormed(rule)) {
+                if (!Claims.isRule(rule)) {
                     throw Failures.misconfigured(
                             define, define + " does not have the form CLAIM:VALUE");
                 }
@@ -98,7 +97,7 @@ record OpenIdSettings(
     /** The highest role whose rule matches one of these claims. */
     @Nullable Role roleOf(Map<String, Object> claims) {
         for (Map.Entry<Role, String> rule : rules.entrySet()) {
-            if (ClaimRule.matches(rule.getValue(), claims)) {
+            if (Claims.matches(rule.getValue(), claims)) {
                 return rule.getKey();
             }
         }

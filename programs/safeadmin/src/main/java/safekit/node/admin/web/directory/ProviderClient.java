@@ -91,13 +91,10 @@ final class ProviderClient {
 
     private static HttpRequest convert(HTTPRequest request) throws CommandFailed {
         String body = request.getBody();
+        var content = body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body);
         HttpRequest.Builder converted =
                 HttpRequest.newBuilder(request.getURI())
-                        .method(
-                                request.getMethod().name(),
-                                body == null
-                                        ? BodyPublishers.noBody()
-                                        : BodyPublishers.ofString(body));
+                        .method(request.getMethod().name(), content);
         try {
             request.getHeaderMap()
                     .forEach((name, values) -> values.forEach(v -> converted.header(name, v)));

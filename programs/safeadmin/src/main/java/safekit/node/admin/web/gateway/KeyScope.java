@@ -82,12 +82,9 @@ final class KeyScope {
     }
 
     private static CommandFailed outOfScope(Identity identity) {
+        String modules = String.join(", ", identity.limits().modules());
         return new CommandFailed(Code.FORBIDDEN, "the request is outside the scope of the API key")
-                .because(
-                        "%s is limited to %s"
-                                .formatted(
-                                        identity.user(),
-                                        String.join(", ", identity.limits().modules())))
+                .because(identity.user() + " is limited to " + modules)
                 .advise("name one of these modules in the request, or use another key");
     }
 }

@@ -56,13 +56,10 @@ final class ServiceRequests {
         if (port > MAX_PORT) {
             throw new CommandFailed(Code.INVALID_ARGUMENT, port + " is not a port");
         }
+        String token = arguments.find(GatewayOperations.RELAY_TOKEN);
+        String failure = arguments.find(GatewayOperations.FAILURE);
         try (var _ = enter(exchange);
-                var _ =
-                        service.presence()
-                                .announce(
-                                        port,
-                                        arguments.find(GatewayOperations.RELAY_TOKEN),
-                                        arguments.find(GatewayOperations.FAILURE))) {
+                var _ = service.presence().announce(port, token, failure)) {
             exchange.acceptStream();
             boolean ended = false;
             while (!ended) {

@@ -2,6 +2,7 @@ package safekit.web.page;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.MetricsOperations;
@@ -10,10 +11,13 @@ import safekit.api.web.WebSettings;
 import safekit.web.daemon.Safeadmin;
 import safekit.web.http.Exchange;
 import safekit.web.http.HttpProblem;
+import safekit.web.http.Urls;
 import safekit.web.metrics.Exposition;
+import safekit.web.rest.RestApi;
 
-/** Serves the page for API keys, the metrics, and static files. */
-public record Pages(Safeadmin safeadmin) {
+/** Routes each request by its path, and serves the page for API keys and the metrics. */
+public record Site(Safeadmin safeadmin, RestApi api, Logins logins, ConsoleFiles console) {
+    private static final List<String> API = List.of("api", "v1.0");
     private static final String KEYS_PATH = "/keymgmt/keymgmt.html";
 
     private static final String KEYS =
@@ -34,21 +38,46 @@ public record Pages(Safeadmin safeadmin) {
             <script src="%sstatic/keymgmt.js"></script>
             """;
 
-    public void serve(Exchange exchange, String path) throws HttpProblem, IOException {
-        if (path.equals("/metrics")) {
-            sendMetrics(exchange);
-        } else if (path.equals("/")) {
-            exchange.requireMethod(List.of("GET"));
-            exchange.redirect(exchange.link("/console/"));
-        } else if (path.equals(KEYS_PATH)) {
-            sendKeyPage(exchange);
-        } else {
-            StaticFiles.serve(exchange, path);
+    public Site(Safeadmin safeadmin, Path console) {
+        this(safeadmin, new RestApi(safeadmin), new Logins(safeadmin), new ConsoleFiles(console));
+    }
+
+    public void serve(Exchange exchange) throws HttpProblem, IOException {
+        List<String> segments = Urls.segments(exchange.path());
+        if (segments.size() >= API.size() && segments.subList(0, API.size()).equals(API)) {
+            api.serve(exchange, segments.subList(API.size(), segments.size()));
+            return;
+        }
+        try {
+            servePage(exchange, segments);
+        } catch (HttpProblem problem) {
+            report(exchange, problem);
+        }
+    }
+
+    private void servePage(Exchange exchange, List<String> segments)
+            throws HttpProblem, IOException {
+        if (!segments.isEmpty() && segments.getFirst().equals("console")) {
+            console.serve(exchange, segments.subList(1, segments.size()));
+            return;
+        }
+        String path = "/" + String.join("/", segments);
+        switch (path) {
+            case "/" -> {
+                exchange.requireMethod(List.of("GET"));
+                exchange.redirect(exchange.link("/console/"));
+            }
+            case "/login" -> logins.login(exchange);
+            case "/logout" -> logins.logout(exchange);
+            case "/openid" -> logins.openId(exchange);
+            case "/metrics" -> sendMetrics(exchange);
+            case KEYS_PATH -> sendKeyPage(exchange);
+            default -> StaticFiles.serve(exchange, path);
         }
     }
 
     /** Shows the problem to a browser, and throws it for any other client. */
-    public static void report(Exchange exchange, HttpProblem problem)
+    private static void report(Exchange exchange, HttpProblem problem)
             throws HttpProblem, IOException {
         if (!Html.isWanted(exchange) || exchange.hasResponded()) {
             throw problem;
