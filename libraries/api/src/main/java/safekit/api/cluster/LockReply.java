@@ -33,16 +33,13 @@ public record LockReply(LockAnswer answer) implements Result {
     @Override
     public void print(Printer out) {
         out.line(
-                answer.epoch()
-                        + " "
-                        + answer.request()
-                        + " "
-                        + answer.own()
-                        + " "
-                        + answer.peer()
-                        + " "
-                        + answer.highest()
-                        + " "
-                        + answer.steps());
+                "%s %s %s %s %s %s"
+                        .formatted(
+                                answer.epoch(),
+                                answer.request(),
+                                answer.own(),
+                                answer.peer(),
+                                answer.highest(),
+                                answer.steps()));
     }
 }

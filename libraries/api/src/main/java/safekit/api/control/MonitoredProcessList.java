@@ -2,18 +2,25 @@ package safekit.api.control;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import safekit.api.CommandFailed;
 import safekit.api.Printer;
 import safekit.api.Problem;
 import safekit.api.Result;
+import safekit.core.base.LineFormat;
 
 /** The processes and services that a module monitors on this node. */
 public record MonitoredProcessList(List<Entry> processes) implements Result {
-    private static final Pattern LINE =
-            Pattern.compile(
-                    "(.*) (\\S+) (active|inactive) class=(.*) action=(.*) atleast=(-?\\d+) atmax=(-?\\d+)");
+    private static final LineFormat<Entry> LINE =
+            new LineFormat<>(
+                    Entry.class,
+                    "%s %s %s class=%s action=%s atleast=%s atmax=%s",
+                    ".*",
+                    "\\S+",
+                    "active|inactive",
+                    ".*",
+                    ".*",
+                    "-?\\d+",
+                    "-?\\d+");
 
     /**
      * A monitored process or service.
@@ -35,37 +42,18 @@ public record MonitoredProcessList(List<Entry> processes) implements Result {
     public static MonitoredProcessList parse(String text) throws CommandFailed {
         var entries = new ArrayList<Entry>();
         for (String line : text.lines().toList()) {
-            Matcher fields = LINE.matcher(line);
-            if (!fields.matches()) {
+            Entry entry = LINE.parse(line);
+            if (entry == null) {
                 throw new CommandFailed(Problem.Code.INTERNAL, "the module's answer is unreadable")
                         .because(line);
             }
-            entries.add(
-                    new Entry(
-                            fields.group(1),
-                            fields.group(2),
-                            fields.group(3).equals("active"),
-                            fields.group(4),
-                            fields.group(5),
-                            Integer.parseInt(fields.group(6)),
-                            Integer.parseInt(fields.group(7))));
+            entries.add(entry);
         }
         return new MonitoredProcessList(entries);
     }
 
     @Override
     public void print(Printer out) {
-        for (Entry each : processes) {
-            out.line(
-                    "%s %s %s class=%s action=%s atleast=%d atmax=%d"
-                            .formatted(
-                                    each.resource(),
-                                    each.value(),
-                                    each.active() ? "active" : "inactive",
-                                    each.processClass(),
-                                    each.action(),
-                                    each.atLeast(),
-                                    each.atMost()));
-        }
+        processes.forEach(each -> out.line(LINE.print(each)));
     }
 }

@@ -1,12 +1,11 @@
 package safekit.api.replication;
 
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import safekit.api.CommandFailed;
 import safekit.api.Printer;
 import safekit.api.Problem;
 import safekit.api.Result;
+import safekit.core.base.LineFormat;
 
 /**
  * How much the next resync will copy, and how long that may take.
@@ -22,36 +21,30 @@ public record ResyncEstimate(
         long kilobytesPerSecond,
         String rateSource)
         implements Result {
-    private static final String CHANGED = "changed";
-    private static final String EVERYTHING = "may differ, all are compared";
-    private static final Pattern TEXT =
-            Pattern.compile(
-                    "(\\d+) files, (\\d+) bytes (.*)\nEstimated synchronization (\\d+) s at (\\d+) KB/s \\((.*)\\)");
+    private static final LineFormat<ResyncEstimate> FORMAT =
+            new LineFormat<>(
+                    ResyncEstimate.class,
+                    "%s files, %s bytes %s\nEstimated synchronization %s s at %s KB/s (%s)",
+                    "\\d+",
+                    "\\d+",
+                    "may differ, all are compared|changed|.*",
+                    "\\d+",
+                    "\\d+",
+                    ".*");
 
     /** Reads the answer of a module process, which has the same form as {@link #print} writes. */
     public static ResyncEstimate parse(List<String> lines) throws CommandFailed {
         String text = String.join("\n", lines);
-        Matcher fields = TEXT.matcher(text);
-        if (!fields.matches()) {
+        ResyncEstimate estimate = FORMAT.parse(text);
+        if (estimate == null) {
             throw new CommandFailed(Problem.Code.INTERNAL, "the module's answer is unreadable")
                     .because(text);
         }
-        return new ResyncEstimate(
-                Long.parseLong(fields.group(1)),
-                Long.parseLong(fields.group(2)),
-                fields.group(3).equals(EVERYTHING),
-                Long.parseLong(fields.group(4)),
-                Long.parseLong(fields.group(5)),
-                fields.group(6));
+        return estimate;
     }
 
     @Override
     public void print(Printer out) {
-        out.line(
-                "%d files, %d bytes %s"
-                        .formatted(files, bytes, comparesEverything ? EVERYTHING : CHANGED));
-        out.line(
-                "Estimated synchronization %d s at %d KB/s (%s)"
-                        .formatted(seconds, kilobytesPerSecond, rateSource));
+        FORMAT.print(this).lines().forEach(out::line);
     }
 }

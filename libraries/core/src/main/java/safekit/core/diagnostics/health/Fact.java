@@ -3,7 +3,10 @@ package safekit.core.diagnostics.health;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.status.Condition;
 
-/** One observation that a node has made about itself, for one module. */
+/**
+ * One observation that a node has made about itself, for one module. {@link FactCodec} sends the
+ * components in their order, so they are a wire format.
+ */
 public sealed interface Fact {
     /** The module's state. Absent when it changed while the other facts were collected. */
     record State(Condition condition) implements Fact {}

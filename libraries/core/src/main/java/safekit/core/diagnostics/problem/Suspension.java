@@ -3,9 +3,8 @@ package safekit.core.diagnostics.problem;
 import static safekit.core.diagnostics.problem.Text.phrase;
 
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import safekit.core.base.LineFormat;
 
 /**
  * Something that an administrator has turned off, as data for the problem that reports it.
@@ -24,8 +23,16 @@ public record Suspension(String kind, long since, long until, String author, Str
     /** {@code safekit node drain}. */
     public static final String DRAIN = "drain";
 
-    private static final Pattern FIELD =
-            Pattern.compile("(?s)suspension=(\\w+);(\\d{1,12});(\\d{1,12});([^;]*);(.*)");
+    private static final String TIME = "\\d{1,12}";
+    private static final LineFormat<Suspension> FORMAT =
+            new LineFormat<>(
+                    Suspension.class,
+                    "suspension=%s;%s;%s;%s;%s",
+                    "\\w+",
+                    TIME,
+                    TIME,
+                    "[^;]*",
+                    "(?s:.*)");
 
     /** Empty if this suspension leaves failover on. */
     public Optional<Text> whyFailoverIsOff() {
@@ -38,27 +45,11 @@ public record Suspension(String kind, long since, long until, String author, Str
     }
 
     String print() {
-        return "suspension="
-                + String.join(
-                        ";",
-                        kind,
-                        Long.toString(since),
-                        Long.toString(until),
-                        author.replace(';', ','),
-                        reason);
+        return FORMAT.print(new Suspension(kind, since, until, author.replace(';', ','), reason));
     }
 
     /** Reads the text of {@link #print}; null if it is none. */
     static @Nullable Suspension parse(String text) {
-        Matcher field = FIELD.matcher(text);
-        if (!field.matches()) {
-            return null;
-        }
-        return new Suspension(
-                field.group(1),
-                Long.parseLong(field.group(2)),
-                Long.parseLong(field.group(3)),
-                field.group(4),
-                field.group(5));
+        return FORMAT.parse(text);
     }
 }
