@@ -26,11 +26,7 @@ public final class Drops {
 
     /** How many messages were refused in all. */
     public long total() {
-        long sum = 0;
-        for (long count : counts.values()) {
-            sum += count;
-        }
-        return sum;
+        return counts.values().stream().mapToLong(Long::longValue).sum();
     }
 
     /** The latest explanation for this reason; empty when no message was refused for it. */

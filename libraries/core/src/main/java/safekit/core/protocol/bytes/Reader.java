@@ -54,6 +54,16 @@ public final class Reader {
         return buffer.getShort() & 0xffff;
     }
 
+    /** Reads one byte as a count from 0 to {@code max}. */
+    public int count8(String field, int max) throws Refused {
+        return atMost(field, u8(field), max);
+    }
+
+    /** Reads two bytes as a count from 0 to {@code max}. */
+    public int count16(String field, int max) throws Refused {
+        return atMost(field, u16(field), max);
+    }
+
     /** Reads four bytes; every value is valid. */
     public int i32(String field) throws Refused {
         need(4, field);
@@ -62,7 +72,10 @@ public final class Reader {
 
     /** Reads four bytes as a count or length from 0 to {@code max}. */
     public int count32(String field, int max) throws Refused {
-        int value = i32(field);
+        return atMost(field, i32(field), max);
+    }
+
+    private int atMost(String field, int value, int max) throws Refused {
         if (value < 0 || value > max) {
             throw malformed(field, Integer.toUnsignedString(value), "at most " + max);
         }
@@ -114,29 +127,24 @@ public final class Reader {
      * version wrote it.
      */
     public int bits16(String field, int known) throws Refused {
-        int value = u16(field);
-        if ((value & ~known) != 0 && !newer) {
-            throw malformed(field, Integer.toHexString(value), "bits of " + hex(known));
-        }
-        return value & known;
+        return knownBits(field, u16(field), known);
     }
 
     /** Reads one byte of flags, as {@link #bits16} does with two. */
     public int bits8(String field, int known) throws Refused {
-        int value = u8(field);
+        return knownBits(field, u8(field), known);
+    }
+
+    private int knownBits(String field, int value, int known) throws Refused {
         if ((value & ~known) != 0 && !newer) {
-            throw malformed(field, Integer.toHexString(value), "bits of " + hex(known));
+            throw malformed(field, Integer.toHexString(value), "bits of %x".formatted(known));
         }
         return value & known;
     }
 
     /** Reads one byte as a position in {@code values}. */
     public <E> E oneOf(String field, E[] values) throws Refused {
-        int code = u8(field);
-        if (code >= values.length) {
-            throw malformed(field, Integer.toString(code), "at most " + (values.length - 1));
-        }
-        return values[code];
+        return values[count8(field, values.length - 1)];
     }
 
     /** Reads a length of two bytes, then so many bytes. */
@@ -248,9 +256,5 @@ public final class Reader {
                     "at byte %d: %s needs %d bytes, %d are left"
                             .formatted(buffer.position(), field, count, buffer.remaining()));
         }
-    }
-
-    private static String hex(int bits) {
-        return Integer.toHexString(bits);
     }
 }

@@ -65,8 +65,7 @@ public final class Writer {
 
     /** Writes 0 or 1 as one byte. */
     public Writer flag(boolean value) {
-        buffer.put((byte) (value ? 1 : 0));
-        return this;
+        return u8(value ? 1 : 0);
     }
 
     /**
@@ -81,17 +80,13 @@ public final class Writer {
     /** Writes a length of two bytes, then the bytes. */
     public Writer bytes16(byte[] bytes, int max) {
         Check.that(bytes.length <= max, "a byte field is within its limit");
-        u16(bytes.length);
-        buffer.put(bytes);
-        return this;
+        return u16(bytes.length).raw(bytes);
     }
 
     /** Writes a length of four bytes, then the bytes. */
     public Writer bytes32(byte[] bytes, int max) {
         Check.that(bytes.length <= max, "a byte field is within its limit");
-        i32(bytes.length);
-        buffer.put(bytes);
-        return this;
+        return i32(bytes.length).raw(bytes);
     }
 
     /** Writes the bytes without a length. */
@@ -109,9 +104,7 @@ public final class Writer {
     public Writer longs(List<Long> values, int max) {
         Check.that(values.size() <= max, "a list of numbers is within its limit");
         u8(values.size());
-        for (long value : values) {
-            u64(value);
-        }
+        values.forEach(this::u64);
         return this;
     }
 
@@ -119,9 +112,7 @@ public final class Writer {
     public Writer ints(List<Integer> values, int max) {
         Check.that(values.size() <= max, "a list of numbers is within its limit");
         u8(values.size());
-        for (int value : values) {
-            i32(value);
-        }
+        values.forEach(this::i32);
         return this;
     }
 

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,12 +90,7 @@ public final class LocalCodec {
 
     private static byte[] body(Request request) {
         List<String> pairs = new ArrayList<>();
-        request.environment()
-                .forEach(
-                        (name, value) -> {
-                            pairs.add(name);
-                            pairs.add(value);
-                        });
+        request.environment().forEach((name, value) -> Collections.addAll(pairs, name, value));
         byte[] who = texts(List.of(request.user(), request.directory()));
         byte[] environment = texts(pairs);
         byte[] arguments = texts(request.arguments());

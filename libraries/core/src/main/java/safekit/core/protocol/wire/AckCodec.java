@@ -41,7 +41,7 @@ public final class AckCodec {
         int length = to - from;
         boolean whole = length >= FIRST;
         if (whole) {
-            int count = in.getShort(from + ERRORS) & 0xffff;
+            int count = errors(in, from);
             int expected = FIRST + count * EACH;
             whole = count <= Limits.ERRORS && (newer ? length >= expected : length == expected);
         }
@@ -70,15 +70,5 @@ public final class AckCodec {
     /** How many changes have failed. */
     public static int errors(ByteBuffer in, int from) {
         return in.getShort(from + ERRORS) & 0xffff;
-    }
-
-    /** The number of a failed change. */
-    public static long failed(ByteBuffer in, int from, int index) {
-        return in.getLong(from + FIRST + index * EACH);
-    }
-
-    /** The kernel's error number for a failed change. */
-    public static int error(ByteBuffer in, int from, int index) {
-        return in.getInt(from + FIRST + index * EACH + 8);
     }
 }

@@ -93,11 +93,8 @@ public final class ClusterKey {
      * The authentication code of an object in a bucket. The label separates it from derived keys.
      */
     public String signObject(String name, String text) {
-        return HexFormat.of()
-                .formatHex(
-                        mac(
-                                ("safekit bucket object\n" + name + "\n" + text)
-                                        .getBytes(StandardCharsets.UTF_8)));
+        String message = "safekit bucket object\n" + name + "\n" + text;
+        return HexFormat.of().formatHex(mac(message.getBytes(StandardCharsets.UTF_8)));
     }
 
     byte[] mac(byte[] bytes) {

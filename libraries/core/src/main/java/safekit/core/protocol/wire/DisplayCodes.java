@@ -53,10 +53,6 @@ final class DisplayCodes {
     }
 
     static DisplayState read(Reader in) throws Refused {
-        int code = in.u8("displayed state");
-        if (code >= CODES.size()) {
-            throw in.malformed("displayed state", "" + code, "at most " + (CODES.size() - 1));
-        }
-        return CODES.get(code);
+        return CODES.get(in.count8("displayed state", CODES.size() - 1));
     }
 }

@@ -12,21 +12,16 @@ import safekit.core.protocol.bytes.Refused;
  */
 public final class FrameSeal {
     /** The seal of a stream that is not encrypted. */
-    public static final FrameSeal NONE = new FrameSeal(null, null, 0, 0);
+    public static final FrameSeal NONE = new FrameSeal(null, null);
 
     private final @Nullable ClusterKey key;
-    private final @Nullable Header handshake;
-    private final long salt;
-    private final long answerSalt;
+    private final @Nullable Scope scope;
     private @Nullable Sealer sealer;
     private long frame;
 
-    private FrameSeal(
-            @Nullable ClusterKey key, @Nullable Header handshake, long salt, long answerSalt) {
+    private FrameSeal(@Nullable ClusterKey key, @Nullable Scope scope) {
         this.key = key;
-        this.handshake = handshake;
-        this.salt = salt;
-        this.answerSalt = answerSalt;
+        this.scope = scope;
     }
 
     /**
@@ -36,7 +31,7 @@ public final class FrameSeal {
      * @param answerSalt the random number of the side that answered
      */
     public static FrameSeal of(ClusterKey key, Header handshake, long salt, long answerSalt) {
-        return new FrameSeal(key, handshake, salt, answerSalt);
+        return new FrameSeal(key, Scope.ofFrames(handshake, salt, answerSalt, 0));
     }
 
     /**
@@ -58,12 +53,12 @@ public final class FrameSeal {
     }
 
     private Sealer current() {
-        if (key == null || handshake == null) {
+        if (key == null || scope == null) {
             throw new Check.BrokenInvariant("a stream without a key seals nothing");
         }
         Sealer now = sealer;
         if (now == null || !now.covers(frame)) {
-            now = new Sealer(key, Scope.ofFrames(handshake, salt, answerSalt, frame));
+            now = new Sealer(key, scope.inEpoch(frame >>> 32));
             sealer = now;
         }
         return now;

@@ -156,46 +156,33 @@ public record Header(
         }
         int version = in.u16("version");
         int oldest = in.u16("oldest version understood");
-        understood(version, oldest);
-        int size = in.u8("header length");
-        boolean newer = version > NEWEST;
-        if (size < SIZE || (size > SIZE && !newer)) {
-            throw in.malformed("header length", "" + size, "" + SIZE);
-        }
-        boolean sealed = (in.bits8("header flags", SEALED) & SEALED) != 0;
-        Kind kind = in.oneOf("kind", Kind.values());
-        int channel = in.u8("channel");
-        int module = in.u16("module");
-        int node = in.u16("node");
-        long cluster = in.u64("cluster");
-        long moduleName = in.u64("module name");
-        long incarnation = in.u64("incarnation");
-        long session = in.u64("session");
-        long dataId = in.u64("data id");
-        long sequence = in.positive64("sequence");
-        in.part("fields of a newer header", size - SIZE);
-        return new Header(
-                version,
-                oldest,
-                sealed,
-                kind,
-                channel,
-                module,
-                node,
-                cluster,
-                moduleName,
-                incarnation,
-                session,
-                dataId,
-                sequence);
-    }
-
-    private static void understood(int version, int oldest) throws Refused {
         if (version < OLDEST) {
             throw Mismatch.protocolTooOld(version, OLDEST);
         }
         if (oldest > NEWEST) {
             throw Mismatch.protocolTooNew(version, oldest, NEWEST);
         }
+        int size = in.u8("header length");
+        boolean newer = version > NEWEST;
+        if (size < SIZE || (size > SIZE && !newer)) {
+            throw in.malformed("header length", "" + size, "" + SIZE);
+        }
+        var header =
+                new Header(
+                        version,
+                        oldest,
+                        in.bits8("header flags", SEALED) != 0,
+                        in.oneOf("kind", Kind.values()),
+                        in.u8("channel"),
+                        in.u16("module"),
+                        in.u16("node"),
+                        in.u64("cluster"),
+                        in.u64("module name"),
+                        in.u64("incarnation"),
+                        in.u64("session"),
+                        in.u64("data id"),
+                        in.positive64("sequence"));
+        in.part("fields of a newer header", size - SIZE);
+        return header;
     }
 }

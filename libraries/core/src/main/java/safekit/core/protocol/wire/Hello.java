@@ -36,9 +36,6 @@ public record Hello(
     /** The ability to send and receive {@link FrameType#COMPRESSED} frames. */
     public static final long COMPRESSION = 1;
 
-    /** The largest handshake in bytes. */
-    public static final int SIZE_MAX = Envelope.OVERHEAD + 256;
-
     /** The length of a public key in bytes. */
     public static final int SHARE = 32;
 
@@ -49,7 +46,7 @@ public record Hello(
 
     /** Writes the content of a handshake frame. */
     public static void write(ByteBuffer out, Header header, Hello hello, Seals seals) {
-        Envelope.write(out, header, writer -> hello.fields(writer), seals);
+        Envelope.write(out, header, hello::fields, seals);
     }
 
     private void fields(Writer out) {

@@ -15,17 +15,14 @@ import safekit.core.replication.Moment;
 import safekit.core.replication.Name;
 import safekit.core.replication.Operation;
 
-/** Reads the fields of one operation after its header of 8 bytes; see {@link OperationCursor}. */
-final class OperationReader {
+/**
+ * Reads the fields of one operation after its header of 8 bytes; see {@link OperationCursor}.
+ * Arguments are evaluated from left to right, so they are in the order of the wire format.
+ */
+record OperationReader(Reader in) {
     private static final int BLOCK_MIN = 512;
     private static final int BLOCK_MAX = 1 << 20;
     private static final int LISTED_MIN = 67;
-
-    private final Reader in;
-
-    OperationReader(Reader in) {
-        this.in = in;
-    }
 
     /** Reads any operation except {@link Operation.Write}. */
     Operation read(Opcode opcode) throws Refused {
@@ -51,11 +48,13 @@ final class OperationReader {
                     case SYNC -> new Operation.Sync(file(), in.flag("data only"));
                     case INTRODUCE -> new Operation.Introduce(file(), entry());
                     case FORGET -> new Operation.Forget(file());
-                    case COPY -> copy();
-                    case COMPARE -> compare();
+                    case COPY -> new Operation.Copy(file(), offset(), data());
+                    case COMPARE ->
+                            new Operation.Compare(file(), size(), offset(), blockSize(), digests());
                     case LISTING -> listing();
                     case EXTENDED -> new Operation.Extended(file(), extended());
-                    case WHOLE -> whole();
+                    case WHOLE ->
+                            new Operation.Whole(file(), attributes(), moment(), extended(), data());
                     case WHOLE_COMPARE -> wholeCompare();
                     case HOLE -> hole();
                     case VERIFY_NAMES -> verifyNames();
@@ -66,14 +65,8 @@ final class OperationReader {
     }
 
     private Operation create() throws Refused {
-        FileId parent = file();
-        Name name = name();
-        Moment at = moment();
-        FileId file = file();
-        Attributes attributes = attributes();
-        long device = in.u64("device");
         return new Operation.Create(
-                parent, name, at, file, attributes, device, bytes16("target", Limits.TARGET));
+                file(), name(), moment(), file(), attributes(), in.u64("device"), target());
     }
 
     private Operation setExtended() throws Refused {
@@ -85,47 +78,13 @@ final class OperationReader {
     private Operation allocate() throws Refused {
         FileId file = file();
         int mode = in.i32("mode");
-        long offset = in.positive64("offset");
-        long length = in.positive64("length");
-        if (offset > Long.MAX_VALUE - length) {
-            throw in.malformed("length", "" + length, "an end below 2^63");
-        }
-        return new Operation.Allocate(file, mode, offset, length, moment());
-    }
-
-    private Operation copy() throws Refused {
-        FileId file = file();
-        long offset = in.positive64("offset");
-        Bytes data = Bytes.copyOf(in.bytes32("data", Limits.DATA));
-        return new Operation.Copy(file, offset, data);
-    }
-
-    private Operation compare() throws Refused {
-        FileId file = file();
-        long size = in.positive64("size");
-        long offset = in.positive64("offset");
-        int blockSize = blockSize();
-        return new Operation.Compare(file, size, offset, blockSize, digests());
+        long offset = offset();
+        return new Operation.Allocate(file, mode, offset, length(offset), moment());
     }
 
     private Operation wholeCompare() throws Refused {
-        FileId file = file();
-        Attributes attributes = attributes();
-        Moment accessed = moment();
-        List<Operation.ExtendedAttribute> extended = extended();
-        long size = size();
-        int blockSize = blockSize();
         return new Operation.WholeCompare(
-                file, attributes, accessed, extended, size, blockSize, digests());
-    }
-
-    private Operation whole() throws Refused {
-        FileId file = file();
-        Attributes attributes = attributes();
-        Moment accessed = moment();
-        List<Operation.ExtendedAttribute> extended = extended();
-        Bytes data = Bytes.copyOf(in.bytes32("data", Limits.DATA));
-        return new Operation.Whole(file, attributes, accessed, extended, data);
+                file(), attributes(), moment(), extended(), size(), blockSize(), digests());
     }
 
     private Operation verifyNames() throws Refused {
@@ -133,10 +92,7 @@ final class OperationReader {
         Optional<Name> from = maybeName();
         Optional<Name> to = maybeName();
         boolean again = in.flag("again");
-        int count = in.u16("names");
-        if (count > Limits.LISTED || count * 3 > in.remaining()) {
-            throw in.malformed("names", "" + count, "at most 4096, all present");
-        }
+        int count = count("names", Limits.LISTED, 3);
         var names = new ArrayList<Name>(count);
         for (int i = 0; i < count; i++) {
             names.add(name());
@@ -145,29 +101,18 @@ final class OperationReader {
     }
 
     private Operation verifyFile() throws Refused {
-        FileId directory = file();
-        Optional<Name> name = maybeName();
-        boolean again = in.flag("again");
-        Attributes attributes = attributes();
-        int links = in.count32("links", Integer.MAX_VALUE);
-        long size = size();
-        long device = in.u64("device");
-        Bytes target = bytes16("target", Limits.TARGET);
-        List<Operation.ExtendedAttribute> extended = extended();
-        long offset = in.positive64("offset");
-        int blockSize = blockSize();
         return new Operation.VerifyFile(
-                directory,
-                name,
-                again,
-                attributes,
-                links,
-                size,
-                device,
-                target,
-                extended,
-                offset,
-                blockSize,
+                file(),
+                maybeName(),
+                in.flag("again"),
+                attributes(),
+                in.count32("links", Integer.MAX_VALUE),
+                size(),
+                in.u64("device"),
+                target(),
+                extended(),
+                offset(),
+                blockSize(),
                 digests());
     }
 
@@ -183,12 +128,8 @@ final class OperationReader {
 
     private Operation hole() throws Refused {
         FileId file = file();
-        long offset = in.positive64("offset");
-        long length = in.positive64("length");
-        if (offset > Long.MAX_VALUE - length) {
-            throw in.malformed("length", "" + length, "an end below 2^63");
-        }
-        return new Operation.Hole(file, offset, length);
+        long offset = offset();
+        return new Operation.Hole(file, offset, length(offset));
     }
 
     private int blockSize() throws Refused {
@@ -200,10 +141,7 @@ final class OperationReader {
     }
 
     private Digests digests() throws Refused {
-        int count = in.u16("hashes");
-        if (count > Limits.DIGESTS || count * 16 > in.remaining()) {
-            throw in.malformed("hashes", "" + count, "at most 4096, all present");
-        }
+        int count = count("hashes", Limits.DIGESTS, 16);
         var halves = new long[2 * count];
         for (int i = 0; i < halves.length; i++) {
             halves[i] = in.u64("hash");
@@ -215,10 +153,7 @@ final class OperationReader {
         FileId directory = file();
         int part = in.count32("part", Integer.MAX_VALUE);
         boolean last = in.flag("last");
-        int count = in.u16("names");
-        if (count > Limits.LISTED || count * LISTED_MIN > in.remaining()) {
-            throw in.malformed("names", "" + count, "at most 4096, all present");
-        }
+        int count = count("names", Limits.LISTED, LISTED_MIN);
         var entries = new ArrayList<Operation.Listed>(count);
         for (int i = 0; i < count; i++) {
             entries.add(
@@ -228,10 +163,7 @@ final class OperationReader {
     }
 
     private List<Operation.ExtendedAttribute> extended() throws Refused {
-        int count = in.u16("extended attributes");
-        if (count > Limits.EXTENDED_COUNT || count * 6 > in.remaining()) {
-            throw in.malformed("extended attributes", "" + count, "at most 1024, all present");
-        }
+        int count = count("extended attributes", Limits.EXTENDED_COUNT, 6);
         var all = new ArrayList<Operation.ExtendedAttribute>(count);
         for (int i = 0; i < count; i++) {
             all.add(new Operation.ExtendedAttribute(extendedName(), extendedValue()));
@@ -276,14 +208,39 @@ final class OperationReader {
     }
 
     private Bytes extendedName() throws Refused {
-        return bytes16("attribute name", Limits.EXTENDED_NAME);
+        return Bytes.copyOf(in.bytes16("attribute name", Limits.EXTENDED_NAME));
     }
 
     private Bytes extendedValue() throws Refused {
         return Bytes.copyOf(in.bytes32("attribute value", Limits.EXTENDED_VALUE));
     }
 
-    private Bytes bytes16(String field, int max) throws Refused {
-        return Bytes.copyOf(in.bytes16(field, max));
+    private Bytes target() throws Refused {
+        return Bytes.copyOf(in.bytes16("target", Limits.TARGET));
+    }
+
+    private Bytes data() throws Refused {
+        return Bytes.copyOf(in.bytes32("data", Limits.DATA));
+    }
+
+    private long offset() throws Refused {
+        return in.positive64("offset");
+    }
+
+    private long length(long offset) throws Refused {
+        long length = in.positive64("length");
+        if (offset > Long.MAX_VALUE - length) {
+            throw in.malformed("length", "" + length, "an end below 2^63");
+        }
+        return length;
+    }
+
+    /** Reads the size of a list whose elements take at least {@code minBytes} each. */
+    private int count(String field, int max, int minBytes) throws Refused {
+        int count = in.u16(field);
+        if (count > max || count * minBytes > in.remaining()) {
+            throw in.malformed(field, "" + count, "at most " + max + ", all present");
+        }
+        return count;
     }
 }

@@ -56,37 +56,37 @@ public final class OperationWriter {
 
     private static Opcode opcode(Operation operation) {
         return switch (operation) {
-            case Operation.Write w -> Opcode.WRITE;
-            case Operation.Truncate t -> Opcode.TRUNCATE;
-            case Operation.Create c -> Opcode.CREATE;
-            case Operation.CreateUnnamed c -> Opcode.CREATE_UNNAMED;
-            case Operation.Link l -> Opcode.LINK;
-            case Operation.Unlink u -> Opcode.UNLINK;
-            case Operation.RemoveDirectory r -> Opcode.REMOVE_DIRECTORY;
-            case Operation.Rename r -> Opcode.RENAME;
-            case Operation.SetAttributes s -> Opcode.SET_ATTRIBUTES;
-            case Operation.Times t -> Opcode.TIMES;
-            case Operation.SetExtended s -> Opcode.SET_EXTENDED;
-            case Operation.RemoveExtended r -> Opcode.REMOVE_EXTENDED;
-            case Operation.Allocate a -> Opcode.ALLOCATE;
-            case Operation.Sync s -> Opcode.SYNC;
-            case Operation.Introduce i -> Opcode.INTRODUCE;
-            case Operation.Forget f -> Opcode.FORGET;
-            case Operation.Copy c -> Opcode.COPY;
-            case Operation.Compare c -> Opcode.COMPARE;
-            case Operation.Listing l -> Opcode.LISTING;
-            case Operation.Extended e -> Opcode.EXTENDED;
-            case Operation.Whole w -> Opcode.WHOLE;
-            case Operation.WholeCompare w -> Opcode.WHOLE_COMPARE;
-            case Operation.Hole h -> Opcode.HOLE;
-            case Operation.VerifyNames v -> Opcode.VERIFY_NAMES;
-            case Operation.VerifyFile v -> Opcode.VERIFY_FILE;
+            case Operation.Write _ -> Opcode.WRITE;
+            case Operation.Truncate _ -> Opcode.TRUNCATE;
+            case Operation.Create _ -> Opcode.CREATE;
+            case Operation.CreateUnnamed _ -> Opcode.CREATE_UNNAMED;
+            case Operation.Link _ -> Opcode.LINK;
+            case Operation.Unlink _ -> Opcode.UNLINK;
+            case Operation.RemoveDirectory _ -> Opcode.REMOVE_DIRECTORY;
+            case Operation.Rename _ -> Opcode.RENAME;
+            case Operation.SetAttributes _ -> Opcode.SET_ATTRIBUTES;
+            case Operation.Times _ -> Opcode.TIMES;
+            case Operation.SetExtended _ -> Opcode.SET_EXTENDED;
+            case Operation.RemoveExtended _ -> Opcode.REMOVE_EXTENDED;
+            case Operation.Allocate _ -> Opcode.ALLOCATE;
+            case Operation.Sync _ -> Opcode.SYNC;
+            case Operation.Introduce _ -> Opcode.INTRODUCE;
+            case Operation.Forget _ -> Opcode.FORGET;
+            case Operation.Copy _ -> Opcode.COPY;
+            case Operation.Compare _ -> Opcode.COMPARE;
+            case Operation.Listing _ -> Opcode.LISTING;
+            case Operation.Extended _ -> Opcode.EXTENDED;
+            case Operation.Whole _ -> Opcode.WHOLE;
+            case Operation.WholeCompare _ -> Opcode.WHOLE_COMPARE;
+            case Operation.Hole _ -> Opcode.HOLE;
+            case Operation.VerifyNames _ -> Opcode.VERIFY_NAMES;
+            case Operation.VerifyFile _ -> Opcode.VERIFY_FILE;
         };
     }
 
     private static void fields(Writer out, Operation operation) {
         switch (operation) {
-            case Operation.Write w -> throw new Check.BrokenInvariant("a write has its own codec");
+            case Operation.Write _ -> throw new Check.BrokenInvariant("a write has its own codec");
             case Operation.Truncate(var file, long size, var modified, boolean clears) ->
                     moment(file(out, file).u64(size), modified).flag(clears);
             case Operation.Create c -> create(out, c);
@@ -118,13 +118,7 @@ public final class OperationWriter {
             case Operation.Forget(var file) -> file(out, file);
             case Operation.Copy(var file, long offset, var data) ->
                     file(out, file).u64(offset).bytes32(data.toArray(), Limits.DATA);
-            default -> copied(out, operation);
-        }
-    }
-
-    /** Writes the operations that only a resync or a verification sends. */
-    private static void copied(Writer out, Operation operation) {
-        switch (operation) {
+            // Only a resync or a verification sends the following operations.
             case Operation.Compare c -> compare(out, c);
             case Operation.Listing l -> listing(out, l);
             case Operation.Extended(var file, var all) -> extended(file(out, file), all);
@@ -134,7 +128,6 @@ public final class OperationWriter {
             case Operation.VerifyFile v -> verify(out, v);
             case Operation.Hole(var file, long offset, long length) ->
                     file(out, file).u64(offset).u64(length);
-            default -> throw new Check.BrokenInvariant("no operation of a copy: " + operation);
         }
     }
 

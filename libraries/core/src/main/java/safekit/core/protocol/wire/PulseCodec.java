@@ -74,10 +74,7 @@ public final class PulseCodec {
         NodeNews known = known(in, me.nodes());
         View view = view(in, me.nodes());
         int node = message.header().node();
-        int count = in.u8("interfaces");
-        if (count > INTERFACES) {
-            throw in.malformed("interfaces", "" + count, "at most " + INTERFACES);
-        }
+        int count = in.count8("interfaces", INTERFACES);
         var interfaces = new ArrayList<Neighbour>(count);
         for (int i = 0; i < count; i++) {
             String mac = HexFormat.ofDelimiter(":").formatHex(in.exactly("MAC address", MAC));

@@ -12,7 +12,6 @@ import safekit.core.protocol.bytes.Refused;
 public final class ReplayWindow {
     private long incarnation;
     private long sequence;
-    private long refused;
 
     public ReplayWindow() {}
 
@@ -20,7 +19,6 @@ public final class ReplayWindow {
     public void accept(Header header) throws Refused {
         int order = Long.compareUnsigned(header.incarnation(), incarnation);
         if (order < 0 || (order == 0 && header.sequence() <= sequence)) {
-            refused++;
             throw new Refused(
                     Refusal.Reason.REPLAYED,
                     "message %d of incarnation %s of node %d comes after %d of %s"
@@ -33,10 +31,5 @@ public final class ReplayWindow {
         }
         incarnation = header.incarnation();
         sequence = header.sequence();
-    }
-
-    /** How many messages were refused. */
-    public long refused() {
-        return refused;
     }
 }

@@ -27,15 +27,7 @@ public record Scope(
 
     /** The scope of a message with this header. */
     public static Scope of(Header header) {
-        return new Scope(
-                header.moduleName(),
-                header.node(),
-                header.incarnation(),
-                header.kind(),
-                header.channel(),
-                0,
-                0,
-                header.sequence() >>> 32);
+        return ofFrames(header, 0, 0, header.sequence());
     }
 
     /** The scope of the frames that the sender of this handshake writes. */

@@ -6,7 +6,6 @@ import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
-import javax.crypto.ShortBufferException;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import safekit.core.base.Check;
@@ -71,7 +70,9 @@ public final class Sealer {
         Check.that(sequence > last, "a nonce is used once: sequence numbers grow");
         last = sequence;
         try {
-            run(Cipher.ENCRYPT_MODE, sequence, known, plain, out);
+            init(Cipher.ENCRYPT_MODE, sequence);
+            cipher.updateAAD(known);
+            cipher.doFinal(plain, out);
         } catch (GeneralSecurityException e) {
             throw new Check.BrokenInvariant("sealing does not fail: " + e.getMessage());
         }
@@ -101,9 +102,7 @@ public final class Sealer {
      * the tag.
      */
     void openInPlace(long sequence, byte[] bytes, int known, int from, int to) throws Refused {
-        if (!covers(sequence) || to - from < TAG) {
-            throw tooShort();
-        }
+        checkSealed(sequence, to - from);
         try {
             init(Cipher.DECRYPT_MODE, sequence);
             cipher.updateAAD(bytes, known, from - known);
@@ -118,11 +117,11 @@ public final class Sealer {
     /** Decrypts what {@link #seal} of the same scope has encrypted, and refuses anything else. */
     public void open(long sequence, ByteBuffer known, ByteBuffer sealed, ByteBuffer out)
             throws Refused {
-        if (!covers(sequence) || sealed.remaining() < TAG) {
-            throw tooShort();
-        }
+        checkSealed(sequence, sealed.remaining());
         try {
-            run(Cipher.DECRYPT_MODE, sequence, known, sealed, out);
+            init(Cipher.DECRYPT_MODE, sequence);
+            cipher.updateAAD(known);
+            cipher.doFinal(sealed, out);
         } catch (AEADBadTagException e) {
             throw Mismatch.authenticationFailed();
         } catch (GeneralSecurityException e) {
@@ -130,20 +129,15 @@ public final class Sealer {
         }
     }
 
-    private void run(int mode, long sequence, ByteBuffer known, ByteBuffer in, ByteBuffer out)
-            throws GeneralSecurityException, ShortBufferException {
-        init(mode, sequence);
-        cipher.updateAAD(known);
-        cipher.doFinal(in, out);
-    }
-
     private void init(int mode, long sequence) throws GeneralSecurityException {
         ByteBuffer.wrap(nonce).order(ByteOrder.LITTLE_ENDIAN).putInt(8, (int) sequence);
         cipher.init(mode, key, new GCMParameterSpec(8 * TAG, nonce));
     }
 
-    private static Refused tooShort() {
-        return new Refused(Refusal.Reason.TRUNCATED, "it is too short to be sealed");
+    private void checkSealed(long sequence, int length) throws Refused {
+        if (!covers(sequence) || length < TAG) {
+            throw new Refused(Refusal.Reason.TRUNCATED, "it is too short to be sealed");
+        }
     }
 
     private static byte[] join(byte[] before, byte[] info, int round) {

@@ -7,7 +7,21 @@ import safekit.core.protocol.bytes.Bytes;
  */
 public sealed interface Signal {
     /** The type of frame that carries this signal. */
-    FrameType type();
+    default FrameType type() {
+        return switch (this) {
+            case Checkpoint _ -> FrameType.CHECKPOINT;
+            case CheckpointDone _ -> FrameType.CHECKPOINT_DONE;
+            case Retire _ -> FrameType.RETIRE;
+            case SyncDone _ -> FrameType.SYNC_DONE;
+            case Differences _ -> FrameType.DIFFERENCES;
+            case Verify _ -> FrameType.VERIFY;
+            case Verified _ -> FrameType.VERIFIED;
+            case Async _ -> FrameType.ASYNC;
+            case Owner _ -> FrameType.OWNER;
+            case ExtentsPart _ -> FrameType.EXTENTS;
+            case Goodbye _ -> FrameType.GOODBYE;
+        };
+    }
 
     /**
      * A checkpoint begins at this point of the stream. The receiver syncs its disk when everything
@@ -16,28 +30,13 @@ public sealed interface Signal {
      * @param number grows by one
      * @param after the last operation before the checkpoint
      */
-    record Checkpoint(long number, long after) implements Signal {
-        @Override
-        public FrameType type() {
-            return FrameType.CHECKPOINT;
-        }
-    }
+    record Checkpoint(long number, long after) implements Signal {}
 
     /** Everything before this checkpoint is on the receiver's disk. */
-    record CheckpointDone(long number) implements Signal {
-        @Override
-        public FrameType type() {
-            return FrameType.CHECKPOINT_DONE;
-        }
-    }
+    record CheckpointDone(long number) implements Signal {}
 
     /** Everything before this checkpoint is on both disks, so both nodes forget it. */
-    record Retire(long number) implements Signal {
-        @Override
-        public FrameType type() {
-            return FrameType.RETIRE;
-        }
-    }
+    record Retire(long number) implements Signal {}
 
     /**
      * Answers a {@code Sync} operation.
@@ -45,12 +44,7 @@ public sealed interface Signal {
      * @param sequence the number of that operation
      * @param error the kernel's error number, 0 = the file is on the disk
      */
-    record SyncDone(long sequence, int error) implements Signal {
-        @Override
-        public FrameType type() {
-            return FrameType.SYNC_DONE;
-        }
-    }
+    record SyncDone(long sequence, int error) implements Signal {}
 
     /**
      * Answers a {@code Compare} operation.
@@ -59,24 +53,14 @@ public sealed interface Signal {
      * @param blocks how many blocks were compared
      * @param differing one bit for each block, the least significant first; 1 = differs
      */
-    record Differences(long sequence, int blocks, Bytes differing) implements Signal {
-        @Override
-        public FrameType type() {
-            return FrameType.DIFFERENCES;
-        }
-    }
+    record Differences(long sequence, int blocks, Bytes differing) implements Signal {}
 
     /**
      * The secondary asks the primary to compare all files.
      *
      * @param number names the question
      */
-    record Verify(long number) implements Signal {
-        @Override
-        public FrameType type() {
-            return FrameType.VERIFY;
-        }
-    }
+    record Verify(long number) implements Signal {}
 
     /**
      * The comparison has ended, and all differences were sent.
@@ -86,12 +70,7 @@ public sealed interface Signal {
      * @param bytes how much data they have
      * @param problem why not everything was compared; empty when everything was
      */
-    record Verified(long number, long files, long bytes, String problem) implements Signal {
-        @Override
-        public FrameType type() {
-            return FrameType.VERIFIED;
-        }
-    }
+    record Verified(long number, long files, long bytes, String problem) implements Signal {}
 
     /**
      * Tells what the primary waits for from now on, at the beginning of a session and when {@code
@@ -99,12 +78,7 @@ public sealed interface Signal {
      *
      * @param onReceipt whether it waits until a change is received; otherwise until it is applied
      */
-    record Async(boolean onReceipt) implements Signal {
-        @Override
-        public FrameType type() {
-            return FrameType.ASYNC;
-        }
-    }
+    record Async(boolean onReceipt) implements Signal {}
 
     /**
      * The name of a user or group that owns some of the data. Files carry only its number.
@@ -112,12 +86,7 @@ public sealed interface Signal {
      * @param group true for a group, false for a user
      * @param name the name on the primary
      */
-    record Owner(boolean group, int number, String name) implements Signal {
-        @Override
-        public FrameType type() {
-            return FrameType.OWNER;
-        }
-    }
+    record Owner(boolean group, int number, String name) implements Signal {}
 
     /** A piece of a log or of a fine map, in the format of its file. */
     record ExtentsPart(Which which, int part, boolean last, Bytes content) implements Signal {
@@ -132,11 +101,6 @@ public sealed interface Signal {
             ACTIVITY,
             /** The changed blocks, which are known after an orderly stop. */
             FINE
-        }
-
-        @Override
-        public FrameType type() {
-            return FrameType.EXTENTS;
         }
     }
 
@@ -154,11 +118,6 @@ public sealed interface Signal {
             FAILED,
             /** The handshake was refused because the keys of the two nodes differ. */
             OTHER_KEY
-        }
-
-        @Override
-        public FrameType type() {
-            return FrameType.GOODBYE;
         }
     }
 }

@@ -80,10 +80,7 @@ public final class SignalCodec {
 
     private static Signal differences(Reader in) throws Refused {
         long sequence = in.positive64("operation");
-        int blocks = in.u16("blocks");
-        if (blocks > Limits.DIGESTS) {
-            throw in.malformed("blocks", "" + blocks, "at most " + Limits.DIGESTS);
-        }
+        int blocks = in.count16("blocks", Limits.DIGESTS);
         byte[] bits = in.exactly("differing blocks", (blocks + 7) / 8);
         if (blocks % 8 != 0 && (bits[bits.length - 1] & 0xff) >>> (blocks % 8) != 0) {
             throw in.malformed("differing blocks", "a bit beyond the last block", "0");

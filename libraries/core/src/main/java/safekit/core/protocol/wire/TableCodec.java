@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import safekit.core.base.Check;
 import safekit.core.config.cluster.Names;
 import safekit.core.config.module.service.Mode;
@@ -157,9 +158,13 @@ public final class TableCodec {
             settings(out, module, buffer.remaining() - others);
             out.end16(at);
         }
-        installed(out, table.installed(), buffer.remaining() - 10);
-        conditions(out, table.conditions(), buffer.remaining() - 8);
-        editions(out, table.editions(), buffer.remaining() - 6);
+        // Each section leaves two bytes for its own count and for that of each later section.
+        int maxIds = Math.min(MODULES, (buffer.remaining() - 10) / (4 + NAME));
+        writeSection(out, table.installed(), maxIds, out::u16);
+        int maxConditions = Math.min(CONDITIONS, (buffer.remaining() - 8) / (4 + NAME + CONDITION));
+        writeSection(out, table.conditions(), maxConditions, text -> out.text(text, CONDITION));
+        int maxVersions = Math.min(MODULES, (buffer.remaining() - 6) / (2 + NAME + Long.BYTES));
+        writeSection(out, table.editions(), maxVersions, out::u64);
         problems(out, table.problems(), buffer.remaining() - 4);
         maintenance(out, table.maintenance(), buffer.remaining() - 2);
         buffer.flip();
@@ -179,40 +184,28 @@ public final class TableCodec {
         told.forEach((name, value) -> out.text(name, SETTING_NAME).text(value, SETTING_VALUE));
     }
 
-    private static void conditions(Writer out, Map<String, String> all, int room) {
-        int most = Math.min(CONDITIONS, room / (4 + NAME + CONDITION));
-        var told = new TreeMap<>(all).entrySet().stream().limit(most).toList();
-        out.u16(told.size());
-        told.forEach(each -> out.text(each.getKey(), NAME).text(each.getValue(), CONDITION));
+    /** Writes a count, then the name and value of each of the first {@code max} modules. */
+    private static <V> void writeSection(
+            Writer out, Map<String, V> all, int max, Consumer<V> writeValue) {
+        var entries = new TreeMap<>(all).entrySet().stream().limit(max).toList();
+        out.u16(entries.size());
+        for (Map.Entry<String, V> entry : entries) {
+            out.text(entry.getKey(), NAME);
+            writeValue.accept(entry.getValue());
+        }
     }
 
     private static Map<String, String> conditions(Reader in) throws Refused {
-        int count = in.u16("conditions");
-        if (count > CONDITIONS) {
-            throw in.malformed("conditions", "" + count, "at most " + CONDITIONS);
-        }
         var conditions = new TreeMap<String, String>();
-        for (int i = 0; i < count; i++) {
-            String name = moduleName(in);
-            conditions.put(name, printable(in, in.text("condition", CONDITION)));
+        for (int count = in.count16("conditions", CONDITIONS); count > 0; count--) {
+            conditions.put(moduleName(in), printable(in, in.text("condition", CONDITION)));
         }
         return conditions;
     }
 
-    private static void editions(Writer out, Map<String, Long> numbers, int room) {
-        int most = Math.min(MODULES, room / (2 + NAME + Long.BYTES));
-        var told = new TreeMap<>(numbers).entrySet().stream().limit(most).toList();
-        out.u16(told.size());
-        told.forEach(each -> out.text(each.getKey(), NAME).u64(each.getValue()));
-    }
-
     private static Map<String, Long> editions(Reader in) throws Refused {
-        int count = in.u16("editions");
-        if (count > MODULES) {
-            throw in.malformed("editions", "" + count, "at most " + MODULES);
-        }
         var numbers = new TreeMap<String, Long>();
-        for (int i = 0; i < count; i++) {
+        for (int count = in.count16("editions", MODULES); count > 0; count--) {
             numbers.put(moduleName(in), in.positive64("edition"));
         }
         return numbers;
@@ -265,8 +258,7 @@ public final class TableCodec {
                 told.put(each.getKey(), each.getValue());
             }
         }
-        out.u16(told.size());
-        told.forEach((module, text) -> out.text(module, NAME).text(text, ANNOUNCEMENT));
+        writeSection(out, told, told.size(), text -> out.text(text, ANNOUNCEMENT));
     }
 
     private static Map<String, String> maintenance(Reader in) throws Refused {
@@ -275,13 +267,6 @@ public final class TableCodec {
             all.put(moduleName(in), printable(in, in.text("maintenance", ANNOUNCEMENT)));
         }
         return all;
-    }
-
-    private static void installed(Writer out, Map<String, Integer> ids, int room) {
-        int most = Math.min(MODULES, room / (4 + NAME));
-        var told = new TreeMap<>(ids).entrySet().stream().limit(most).toList();
-        out.u16(told.size());
-        told.forEach(each -> out.text(each.getKey(), NAME).u16(each.getValue()));
     }
 
     private static byte[] signature(String hex) {
@@ -300,41 +285,31 @@ public final class TableCodec {
         var in = new Reader(all, version > VERSION);
         int _ = in.u16("version");
         var confinfo = new MemberTable.Confinfo(node, signature(in), date(in), in.flag("lock"));
-        int count = in.u16("modules");
-        if (count > MODULES) {
-            throw in.malformed("modules", "" + count, "at most " + MODULES);
-        }
+        int count = in.count16("modules", MODULES);
         var modules = new ArrayList<MemberTable.Module>();
         var behind = new HashSet<String>();
         var peers = new HashMap<String, Integer>();
         for (int i = 0; i < count; i++) {
             modules.add(module(in.block("module", Short.MAX_VALUE), version, behind, peers));
         }
-        Map<String, Integer> installed = version < 2 ? Map.of() : installed(in);
-        Map<String, String> conditions = version < WITH_CONDITIONS ? Map.of() : conditions(in);
-        Map<String, Long> editions = version < WITH_EDITIONS ? Map.of() : editions(in);
-        List<Problem> problems = version < WITH_PROBLEMS ? List.of() : problems(in);
-        Map<String, String> maintenance = version < WITH_MAINTENANCE ? Map.of() : maintenance(in);
+        var table =
+                new MemberTable(
+                        confinfo,
+                        modules,
+                        behind,
+                        peers,
+                        version < 2 ? Map.of() : installed(in),
+                        version < WITH_CONDITIONS ? Map.of() : conditions(in),
+                        version < WITH_EDITIONS ? Map.of() : editions(in),
+                        version < WITH_PROBLEMS ? List.of() : problems(in),
+                        version < WITH_MAINTENANCE ? Map.of() : maintenance(in));
         in.end("table");
-        return new MemberTable(
-                confinfo,
-                modules,
-                behind,
-                peers,
-                installed,
-                conditions,
-                editions,
-                problems,
-                maintenance);
+        return table;
     }
 
     private static Map<String, Integer> installed(Reader in) throws Refused {
-        int count = in.u16("installed modules");
-        if (count > MODULES) {
-            throw in.malformed("installed modules", "" + count, "at most " + MODULES);
-        }
         var ids = new TreeMap<String, Integer>();
-        for (int i = 0; i < count; i++) {
+        for (int count = in.count16("installed modules", MODULES); count > 0; count--) {
             ids.put(moduleName(in), in.u16("module id"));
         }
         return ids;
@@ -349,12 +324,8 @@ public final class TableCodec {
     }
 
     private static Map<String, String> settings(Reader in) throws Refused {
-        int count = in.u8("settings");
-        if (count > SETTINGS) {
-            throw in.malformed("settings", "" + count, "at most " + SETTINGS);
-        }
         var settings = new TreeMap<String, String>();
-        for (int i = 0; i < count; i++) {
+        for (int count = in.count8("settings", SETTINGS); count > 0; count--) {
             settings.put(
                     printable(in, in.text("setting", SETTING_NAME)),
                     printable(in, in.text("value", SETTING_VALUE)));

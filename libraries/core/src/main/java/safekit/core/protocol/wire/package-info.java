@@ -9,27 +9,19 @@
  * count it.
  *
  * <ul>
- *   <li>{@link safekit.core.protocol.wire.Header}, {@link safekit.core.protocol.wire.Identity},
- *       {@link safekit.core.protocol.wire.Envelope}: whole messages, and who sent them to whom
- *   <li>{@link safekit.core.protocol.wire.ClusterKey}, {@link safekit.core.protocol.wire.Scope},
- *       {@link safekit.core.protocol.wire.Sealer}, {@link safekit.core.protocol.wire.Seals}, {@link
- *       safekit.core.protocol.wire.ReplayWindow}: encryption, and protection against repeated
- *       messages
- *   <li>{@link safekit.core.protocol.wire.HeartbeatCodec}, {@link
- *       safekit.core.protocol.wire.ControlCodec}: what the two nodes of a mirror say
- *   <li>{@link safekit.core.protocol.wire.PulseCodec}: what the nodes of a farm and of the cluster
- *       say; {@link safekit.core.protocol.wire.PinnedConnectionCodec}: only those of a farm; {@link
- *       safekit.core.protocol.wire.TableCodec}: only those of the cluster
- *   <li>{@link safekit.core.protocol.wire.Hello}, {@link safekit.core.protocol.wire.FrameWriter},
- *       {@link safekit.core.protocol.wire.FrameReader}, {@link
- *       safekit.core.protocol.wire.FrameSeal}: the replication stream
- *   <li>{@link safekit.core.protocol.wire.WriteCodec}, {@link
- *       safekit.core.protocol.wire.CopyCodec}, {@link safekit.core.protocol.wire.OperationCursor},
- *       {@link safekit.core.protocol.wire.OperationWriter}, {@link
- *       safekit.core.protocol.wire.AckCodec}: changes of files, and their acknowledgements. Writes,
- *       copied data and acknowledgements allocate nothing
- *   <li>{@link safekit.core.protocol.wire.Signal}: checkpoints, differences, logs and the end of
- *       the stream
+ *   <li>{@link Header}, {@link Identity}, {@link Envelope}: whole messages, and who sent them to
+ *       whom
+ *   <li>{@link ClusterKey}, {@link Scope}, {@link Sealer}, {@link Seals}, {@link ReplayWindow}:
+ *       encryption, and protection against repeated messages
+ *   <li>{@link HeartbeatCodec}, {@link ControlCodec}: what the two nodes of a mirror say
+ *   <li>{@link PulseCodec}: what the nodes of a farm and of the cluster say; {@link
+ *       PinnedConnectionCodec}: only those of a farm; {@link TableCodec}: only those of the cluster
+ *   <li>{@link Hello}, {@link FrameWriter}, {@link FrameReader}, {@link FrameSeal}: the replication
+ *       stream
+ *   <li>{@link WriteCodec}, {@link CopyCodec}, {@link OperationCursor}, {@link OperationWriter},
+ *       {@link AckCodec}: changes of files, and their acknowledgements. Writes, copied data and
+ *       acknowledgements allocate nothing
+ *   <li>{@link Signal}: checkpoints, differences, logs and the end of the stream
  * </ul>
  */
 package safekit.core.protocol.wire;

@@ -211,7 +211,6 @@ class BeatCodecTest {
         }
         window.accept(header(3, random.nextInt(9)));
         assertThatThrownBy(() -> window.accept(header(2, 100))).isInstanceOf(Refused.class);
-        assertThat(window.refused()).isEqualTo(4);
     }
 
     private static Header header(long incarnation, long sequence) {

@@ -213,8 +213,8 @@ class StreamTest {
         assertThat(AckCodec.received(in, 0)).isEqualTo(9);
         assertThat(AckCodec.applied(in, 0)).isEqualTo(7);
         assertThat(AckCodec.errors(in, 0)).isEqualTo(1);
-        assertThat(AckCodec.failed(in, 0, 0)).isEqualTo(8);
-        assertThat(AckCodec.error(in, 0, 0)).isEqualTo(28);
+        assertThat(in.getLong(18)).as("failed operation").isEqualTo(8);
+        assertThat(in.getInt(26)).as("errno").isEqualTo(28);
         Abuse.Decoder decoder =
                 bytes -> {
                     bytes.order(ByteOrder.LITTLE_ENDIAN);
@@ -293,7 +293,7 @@ class StreamTest {
 
     private static byte[] hello(Hello hello, Seals seals) {
         Header header = Header.ours(Samples.NODE0, Kind.STREAM, 0, 7, 1).in(0, 99);
-        var out = ByteBuffer.allocate(Hello.SIZE_MAX);
+        var out = ByteBuffer.allocate(Envelope.OVERHEAD + 256);
         Hello.write(out, header, hello, seals);
         return Arrays.copyOf(out.array(), out.position());
     }
