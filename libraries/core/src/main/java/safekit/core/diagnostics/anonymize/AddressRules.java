@@ -32,11 +32,8 @@ record AddressRules(Identifiers identifiers) {
         for (Matcher mac = MAC.matcher(text); mac.find(); ) {
             String address = mac.group().replaceAll("(\\w\\w)[:-]?(?!$)", "$1:");
             if (!address.matches("(?i)[0:]+|[f:]+")) {
-                spans.add(
-                        new Span(
-                                mac.start(),
-                                mac.end(),
-                                identifiers.replacement(Kind.MAC, address)));
+                String replacement = identifiers.replacement(Kind.MAC, address);
+                spans.add(new Span(mac.start(), mac.end(), replacement));
             }
         }
         return spans;
@@ -49,11 +46,8 @@ record AddressRules(Identifiers identifiers) {
             if (address == null || NetworkMap.isWellKnown(address)) {
                 from = candidate.start() + 1;
             } else {
-                spans.add(
-                        new Span(
-                                candidate.start(),
-                                candidate.end(),
-                                identifiers.replacement(address)));
+                String replacement = identifiers.replacement(address);
+                spans.add(new Span(candidate.start(), candidate.end(), replacement));
                 from = candidate.end();
             }
         }

@@ -1,5 +1,7 @@
 package safekit.core.diagnostics.anonymize;
 
+import static safekit.core.diagnostics.support.Redactor.unescapeXml;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -45,7 +47,7 @@ record ConfigRules(Identifiers identifiers, TextRules text) {
                 case "module name" -> identifiers.addName(Kind.MODULE, value);
                 case "group name" -> identifiers.addName(Kind.OTHER, value);
                 case "virtualhostname name" -> text.learnHost(value);
-                case "replicated dir" -> learnDirectory(unescaped(value));
+                case "replicated dir" -> learnDirectory(unescapeXml(value));
                 case "splitbrain arg" -> List.of(value.split("\\s+")).forEach(text::learnHost);
                 default -> {
                     if (each.name().endsWith("addr")) {
@@ -66,8 +68,9 @@ record ConfigRules(Identifiers identifiers, TextRules text) {
                     && value.length() >= SHORTEST_SEARCHED_VALUE
                     && IpAddress.parse(value) == null) {
                 identifiers.addName(Kind.VALUE, value);
-                identifiers.addName(Kind.VALUE, unescaped(value));
-                identifiers.addName(Kind.VALUE, unescaped(value).replace("\"", "\"\"")); // In CSV.
+                identifiers.addName(Kind.VALUE, unescapeXml(value));
+                identifiers.addName(
+                        Kind.VALUE, unescapeXml(value).replace("\"", "\"\"")); // In CSV.
             }
         }
     }
@@ -84,11 +87,8 @@ record ConfigRules(Identifiers identifiers, TextRules text) {
         for (Attribute each : attributes(xml)) {
             String value = each.value().strip();
             if (each.isMasked() && IpAddress.parse(value) == null) {
-                spans.add(
-                        new Span(
-                                each.start(),
-                                each.end(),
-                                identifiers.replacement(Kind.VALUE, value)));
+                String replacement = identifiers.replacement(Kind.VALUE, value);
+                spans.add(new Span(each.start(), each.end(), replacement));
             }
         }
         return spans;
@@ -131,13 +131,5 @@ record ConfigRules(Identifiers identifiers, TextRules text) {
                             token.end(group)));
         }
         return attributes;
-    }
-
-    private static String unescaped(String value) {
-        return value.replace("&lt;", "<")
-                .replace("&gt;", ">")
-                .replace("&quot;", "\"")
-                .replace("&apos;", "'")
-                .replace("&amp;", "&");
     }
 }

@@ -1,5 +1,6 @@
 package safekit.core.diagnostics.health;
 
+import static safekit.core.diagnostics.message.CommandText.shellWord;
 import static safekit.core.diagnostics.problem.Text.phrase;
 
 import java.util.ArrayList;
@@ -25,11 +26,10 @@ public record BypassProblem(String module, String directory, String secondary) {
     public Problem secondMount(String path, String mountPoint) {
         Problem bypass = ProblemCode.BYPASS_BY_MOUNT.here().about(path);
         if (mountPoint.equals("/")) {
-            return problem(
-                    bypass,
-                    Fix.run("findmnt " + CheckResult.quote(directory)).when("when.moveData"));
+            Fix show = Fix.run("findmnt " + shellWord(directory)).when("when.moveData");
+            return problem(bypass, show);
         }
-        Fix unmount = Fix.run("umount " + CheckResult.quote(mountPoint));
+        Fix unmount = Fix.run("umount " + shellWord(mountPoint));
         return problem(
                 bypass,
                 mountPoint.equals(path) ? unmount : unmount.when("when.unused", mountPoint));
@@ -61,13 +61,12 @@ public record BypassProblem(String module, String directory, String secondary) {
         return ProblemCode.STALE_MOUNT
                 .here()
                 .about(path)
-                .fixedBy(Fix.run("umount --lazy " + CheckResult.quote(path)));
+                .fixedBy("umount --lazy " + shellWord(path));
     }
 
     /** The same in the mount namespace of this process. */
     public static Problem staleMount(String path, String name, long pid) {
-        String unmount =
-                "nsenter -m -r -t %s umount --lazy %s".formatted(pid, CheckResult.quote(path));
+        String unmount = "nsenter -m -r -t %s umount --lazy %s".formatted(pid, shellWord(path));
         return staleMount(path).fixedBy(Fix.run(unmount).when("when.staleIn", pid, name));
     }
 

@@ -41,19 +41,7 @@ public record CheckResult(Level level, Check check, Text passed, @Nullable Probl
         PORTS,
         HEARTBEATS,
         WITNESS,
-        SETUP;
-
-        CheckResult ok(Text passed) {
-            return new CheckResult(Level.OK, this, passed, null);
-        }
-
-        CheckResult warn(Problem problem) {
-            return new CheckResult(Level.WARN, this, Text.empty(), problem);
-        }
-
-        CheckResult error(Problem problem) {
-            return new CheckResult(Level.ERROR, this, Text.empty(), problem);
-        }
+        SETUP
     }
 
     /** The node that needs the remedy; empty when the result concerns the module as a whole. */
@@ -72,18 +60,6 @@ public record CheckResult(Level level, Check check, Text passed, @Nullable Probl
 
     public List<Fix> remedies() {
         return problem == null ? List.of() : problem.remedies();
-    }
-
-    /** The findings, or the given OK result when there are none. */
-    static List<CheckResult> orElse(List<CheckResult> findings, CheckResult ok) {
-        return findings.isEmpty() ? List.of(ok) : findings;
-    }
-
-    /** A text as one word of a shell command. */
-    static String quote(String word) {
-        return word.matches("[A-Za-z0-9_@%+=:,./-]+")
-                ? word
-                : "'" + word.replace("'", "'\\''") + "'";
     }
 
     /** The first few items, and the number of the remaining ones. */

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import safekit.core.base.ModuleState;
 import safekit.core.diagnostics.health.CheckResult.Check;
-import safekit.core.diagnostics.problem.Fix;
+import safekit.core.diagnostics.health.CheckResult.Level;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Text;
@@ -25,18 +25,18 @@ public final class HealthCheck {
      *     answer
      */
     public static ModuleHealth compare(CheckedModule module, List<NodeFacts> nodes) {
-        var results = new ArrayList<>(availability(module, nodes));
+        var results = new ArrayList<CheckResult>();
+        availability(module, nodes, new CheckLog(Check.NODES, results));
         List<NodeFacts> answered = nodes.stream().filter(NodeFacts::answered).toList();
         if (!answered.isEmpty()) {
             NodeFacts reference = reference(answered);
-            List<CheckResult> problems = knownProblems(answered);
-            results.addAll(problems.isEmpty() ? replication(module, answered) : problems);
-            results.addAll(requirements(answered));
-            results.addAll(OwnerChecks.compare(module, reference, answered));
-            results.addAll(new ServiceChecks(module, reference, answered).compare());
-            results.addAll(StorageChecks.compare(reference, answered));
-            results.addAll(NetworkChecks.compare(module, answered));
-            results.addAll(SetupChecks.compare(answered));
+            replication(module, answered, new CheckLog(Check.REPLICATION, results));
+            requirements(answered, new CheckLog(Check.REQUIREMENTS, results));
+            OwnerChecks.compare(module, reference, answered, new CheckLog(Check.OWNERS, results));
+            new ServiceChecks(module, reference, answered).compare(results);
+            StorageChecks.compare(reference, answered, results);
+            NetworkChecks.compare(module, answered, results);
+            SetupChecks.compare(answered, new CheckLog(Check.SETUP, results));
         }
         results.sort(Comparator.comparing(CheckResult::check));
         return new ModuleHealth(module.name(), nodes, results);
@@ -62,91 +62,65 @@ public final class HealthCheck {
         return node.condition().filter(now -> now.copy() == Condition.Copy.GOOD).isPresent();
     }
 
-    private static List<CheckResult> availability(CheckedModule module, List<NodeFacts> nodes) {
-        var findings = new ArrayList<CheckResult>();
+    private static void availability(CheckedModule module, List<NodeFacts> nodes, CheckLog log) {
         for (NodeFacts node : nodes) {
             for (Fact.NoAnswer failure : node.all(Fact.NoAnswer.class)) {
-                findings.add(noAnswer(module, node.node(), failure));
+                log.add(level(module, failure.cause()), noAnswer(module, node.node(), failure));
             }
-            node.all(Fact.Gap.class).forEach(gap -> findings.add(gap(node.node(), gap)));
+            node.all(Fact.Gap.class).forEach(gap -> log.warn(gap(node.node(), gap)));
         }
         if (module.mirror() && nodes.size() < 2) {
-            findings.add(
-                    Check.NODES.error(
-                            ProblemCode.NO_STANDBY.problem().fixedBy(Fix.run("safekit status"))));
+            log.error(ProblemCode.NO_STANDBY.problem().fixedBy("safekit status"));
         }
-        return CheckResult.orElse(findings, Check.NODES.ok(phrase("ok.nodes")));
+        log.otherwiseOk(phrase("ok.nodes"));
     }
 
-    private static CheckResult gap(String node, Fact.Gap gap) {
-        String topic = gap.topic().name().toLowerCase(Locale.ROOT);
-        return Check.NODES.warn(
-                ProblemCode.HEALTH_CHECK_INCOMPLETE
-                        .on(node)
-                        .about(topic)
-                        .with("error", gap.reason())
-                        .with(
-                                "advice",
-                                gap.timedOut()
-                                        ? phrase("health.overloaded")
-                                        : phrase("health.repeat"))
-                        .fixedBy(Fix.on(node, "safekit status")));
+    private static Problem gap(String node, Fact.Gap gap) {
+        Text advice = gap.timedOut() ? phrase("health.overloaded") : phrase("health.repeat");
+        return ProblemCode.HEALTH_CHECK_INCOMPLETE
+                .on(node)
+                .about(gap.topic().name().toLowerCase(Locale.ROOT))
+                .with("error", gap.reason())
+                .with("advice", advice)
+                .fixedOnNodeBy("safekit status");
     }
 
-    private static CheckResult noAnswer(CheckedModule module, String node, Fact.NoAnswer failure) {
+    private static Level level(CheckedModule module, Fact.Cause cause) {
+        boolean lacksMirror = cause == Fact.Cause.NOT_CONFIGURED && module.mirror();
+        return cause == Fact.Cause.OFFLINE || lacksMirror ? Level.ERROR : Level.WARN;
+    }
+
+    private static Problem noAnswer(CheckedModule module, String node, Fact.NoAnswer failure) {
         return switch (failure.cause()) {
-            case OFFLINE ->
-                    Check.NODES.error(
-                            ProblemCode.NODE_UNREACHABLE
-                                    .on(node)
-                                    .fixedBy(Fix.on(node, "safekit status")));
-            case NOT_CONFIGURED -> {
-                Problem problem =
-                        ProblemCode.NODE_LACKS_MODULE
-                                .on(node)
-                                .fixedBy(
-                                        Fix.run(
-                                                "safekit -H %s -E %s"
-                                                        .formatted(node, module.name())));
-                yield module.mirror() ? Check.NODES.error(problem) : Check.NODES.warn(problem);
-            }
-            case OLD_VERSION ->
-                    Check.NODES.warn(
-                            ProblemCode.NODE_TOO_OLD
-                                    .on(node)
-                                    .fixedBy(Fix.run("safekit upgrade plan")));
+            case OFFLINE -> ProblemCode.NODE_UNREACHABLE.on(node).fixedOnNodeBy("safekit status");
+            case NOT_CONFIGURED ->
+                    ProblemCode.NODE_LACKS_MODULE
+                            .on(node)
+                            .fixedBy("safekit -H %s -E %s".formatted(node, module.name()));
+            case OLD_VERSION -> ProblemCode.NODE_TOO_OLD.on(node).fixedBy("safekit upgrade plan");
             case FAILED, TIMEOUT, NO_KEY ->
-                    Check.NODES.warn(
-                            ProblemCode.NODE_NOT_COMPARED
-                                    .on(node)
-                                    .with("error", failure.detail())
-                                    .fixedBy(Fix.on(node, "safekit status")));
+                    ProblemCode.NODE_NOT_COMPARED
+                            .on(node)
+                            .with("error", failure.detail())
+                            .fixedOnNodeBy("safekit status");
         };
     }
 
-    /** What the nodes already report to status, such as a missing volume or a disk that hangs. */
-    private static List<CheckResult> knownProblems(List<NodeFacts> nodes) {
-        var findings = new ArrayList<CheckResult>();
+    /** Checks that a mirror has a primary and a secondary that is up to date. */
+    private static void replication(CheckedModule module, List<NodeFacts> nodes, CheckLog log) {
+        // What the nodes already report to status, such as a missing volume or a disk that hangs.
         for (NodeFacts node : nodes) {
             for (Fact.Reported each : node.all(Fact.Reported.class)) {
-                Problem problem = each.problem().reportedBy(node.node());
-                findings.add(Check.REPLICATION.error(problem));
+                log.error(each.problem().reportedBy(node.node()));
             }
         }
-        return findings;
-    }
-
-    /** Checks that a mirror has a primary and a secondary that is up to date. */
-    private static List<CheckResult> replication(CheckedModule module, List<NodeFacts> nodes) {
-        if (!module.mirror() || nodes.size() < 2) {
-            return List.of();
+        if (!log.isEmpty() || !module.mirror() || nodes.size() < 2) {
+            return;
         }
         if (nodes.stream().noneMatch(NodeFacts::isActive)) {
-            return List.of(
-                    Check.REPLICATION.warn(
-                            ProblemCode.NO_PRIMARY.problem().fixedBy(Fix.run("safekit status"))));
+            log.warn(ProblemCode.NO_PRIMARY.problem().fixedBy("safekit status"));
+            return;
         }
-        var findings = new ArrayList<CheckResult>();
         for (NodeFacts node : nodes) {
             boolean splitBrain = nodes.stream().allMatch(NodeFacts::isActive);
             if (splitBrain || !(node.isActive() || node.isReadyIn(ModuleState.SECOND))) {
@@ -154,33 +128,30 @@ public final class HealthCheck {
                         node.condition()
                                 .map(now -> Text.of(now.state()))
                                 .orElse(phrase("health.unknownState"));
-                findings.add(
-                        Check.REPLICATION.error(
-                                ProblemCode.STANDBY_NOT_READY
-                                        .on(node.node())
-                                        .with("state", state)
-                                        .fixedBy(Fix.run("safekit status"))));
+                log.error(
+                        ProblemCode.STANDBY_NOT_READY
+                                .on(node.node())
+                                .with("state", state)
+                                .fixedBy("safekit status"));
             }
         }
-        return CheckResult.orElse(findings, Check.REPLICATION.ok(phrase("ok.replication")));
+        log.otherwiseOk(phrase("ok.replication"));
     }
 
-    private static List<CheckResult> requirements(List<NodeFacts> nodes) {
-        var findings = new ArrayList<CheckResult>();
+    private static void requirements(List<NodeFacts> nodes, CheckLog log) {
         for (NodeFacts node : nodes) {
             if (!node.all(Fact.Reported.class).isEmpty()) {
                 continue; // If a volume is missing, the advice to create the directory is wrong.
             }
             for (Fact.StartObstacle obstacle : node.all(Fact.StartObstacle.class)) {
-                findings.add(
-                        Check.REQUIREMENTS.error(
-                                ProblemCode.REQUIREMENT_MISSING
-                                        .on(node.node())
-                                        .with("reason", obstacle.reason())));
+                log.error(
+                        ProblemCode.REQUIREMENT_MISSING
+                                .on(node.node())
+                                .with("reason", obstacle.reason()));
             }
         }
-        return nodes.stream().allMatch(node -> node.has(Fact.Topic.REQUIREMENTS))
-                ? CheckResult.orElse(findings, Check.REQUIREMENTS.ok(phrase("ok.requirements")))
-                : findings;
+        if (NodeFacts.allHave(nodes, Fact.Topic.REQUIREMENTS)) {
+            log.otherwiseOk(phrase("ok.requirements"));
+        }
     }
 }

@@ -9,8 +9,6 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
-import safekit.core.base.Substate;
-import safekit.core.diagnostics.problem.Fix;
 import safekit.core.diagnostics.problem.Impact;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
@@ -59,7 +57,7 @@ public final class HealthWatch {
         var inputs = new ArrayList<>(observation.versions());
         inService = false;
         for (DisplayState state : observation.states()) {
-            boolean ready = state.substate() == Substate.Ready;
+            boolean ready = state.isReady();
             boolean secondary = ready && state.state() == ModuleState.SECOND;
             boolean active = ready && state.state().serves();
             inputs.add(active ? "active" : secondary ? "secondary" : "");
@@ -135,6 +133,6 @@ public final class HealthWatch {
     }
 
     private Problem incomplete(Problem problem) {
-        return problem.in(module).fixedBy(Fix.run("safekit healthcheck -m " + module));
+        return problem.in(module).fixedBy("safekit healthcheck -m " + module);
     }
 }

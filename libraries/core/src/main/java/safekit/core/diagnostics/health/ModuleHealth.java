@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import safekit.core.diagnostics.health.CheckResult.Check;
 
 /** The outcome of one health check of a module, and the facts on which it is based. */
@@ -13,6 +14,9 @@ public record ModuleHealth(String module, List<NodeFacts> nodes, List<CheckResul
 
     private static final Set<Fact.Topic> NEEDED_FOR_COMPARISON =
             Set.of(Fact.Topic.OWNERS, Fact.Topic.ACCOUNTS, Fact.Topic.SERVICES);
+
+    private static final Set<Fact.Cause> FAULTS =
+            Set.of(Fact.Cause.FAILED, Fact.Cause.TIMEOUT, Fact.Cause.OFFLINE);
 
     public ModuleHealth {
         nodes = List.copyOf(nodes);
@@ -35,10 +39,8 @@ public record ModuleHealth(String module, List<NodeFacts> nodes, List<CheckResul
         for (CheckResult error : earlier) {
             boolean replaced =
                     found.stream()
-                            .anyMatch(
-                                    each ->
-                                            each.check() == error.check()
-                                                    && each.node().equals(error.node()));
+                            .filter(each -> each.check() == error.check())
+                            .anyMatch(each -> each.node().equals(error.node()));
             if (!replaced && !wasRepeated(error)) {
                 open.add(error);
             }
@@ -65,8 +67,7 @@ public record ModuleHealth(String module, List<NodeFacts> nodes, List<CheckResul
 
     /** Why a node that is alive could not be asked for its facts. */
     Optional<String> failedRequest() {
-        return nodes.stream()
-                .flatMap(node -> node.all(Fact.NoAnswer.class).stream())
+        return all(Fact.NoAnswer.class)
                 .filter(none -> none.cause() == Fact.Cause.FAILED)
                 .map(Fact.NoAnswer::detail)
                 .findFirst();
@@ -77,23 +78,18 @@ public record ModuleHealth(String module, List<NodeFacts> nodes, List<CheckResul
      * cluster without a key is no fault, although it allows no comparison.
      */
     boolean isInconclusive() {
-        if (failedRequest().isPresent()) {
-            return true;
-        }
-        for (NodeFacts node : nodes) {
-            for (Fact.NoAnswer none : node.all(Fact.NoAnswer.class)) {
-                if (none.cause() == Fact.Cause.TIMEOUT || none.cause() == Fact.Cause.OFFLINE) {
-                    return true;
-                }
-            }
-        }
-        return hasSlowNode() || !OwnerChecks.rolesAreKnown(nodes);
+        return all(Fact.NoAnswer.class).anyMatch(none -> FAULTS.contains(none.cause()))
+                || hasSlowNode()
+                || !OwnerChecks.rolesAreKnown(nodes);
     }
 
     /** Whether a node answered, but could not collect the facts for the comparison in time. */
     boolean hasSlowNode() {
-        return nodes.stream()
-                .flatMap(node -> node.all(Fact.Gap.class).stream())
+        return all(Fact.Gap.class)
                 .anyMatch(gap -> NEEDED_FOR_COMPARISON.contains(gap.topic()) && gap.timedOut());
+    }
+
+    private <T extends Fact> Stream<T> all(Class<T> type) {
+        return nodes.stream().flatMap(node -> node.all(type).stream());
     }
 }

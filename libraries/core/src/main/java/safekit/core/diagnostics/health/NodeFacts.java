@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import safekit.core.base.ModuleState;
-import safekit.core.base.Substate;
 import safekit.core.diagnostics.status.Condition;
 
 /** All facts of one node about one module. */
@@ -32,22 +31,22 @@ public record NodeFacts(String node, List<Fact> facts) {
         return answered() && all(Fact.Gap.class).stream().noneMatch(gap -> gap.topic() == topic);
     }
 
+    static boolean allHave(List<NodeFacts> nodes, Fact.Topic topic) {
+        return nodes.stream().allMatch(node -> node.has(topic));
+    }
+
     Optional<Condition> condition() {
         return all(Fact.State.class).stream().map(Fact.State::condition).findFirst();
     }
 
     /** Whether the module has settled in a state in which it runs the application. */
     boolean isActive() {
-        return condition().filter(now -> now.state().state().serves() && isReady(now)).isPresent();
+        return condition().filter(now -> now.state().state().serves() && now.isReady()).isPresent();
     }
 
     /** Whether the module has settled in this state. */
     boolean isReadyIn(ModuleState state) {
-        return condition().filter(now -> now.state().state() == state && isReady(now)).isPresent();
-    }
-
-    private static boolean isReady(Condition condition) {
-        return condition.state().substate() == Substate.Ready;
+        return condition().filter(now -> now.state().state() == state && now.isReady()).isPresent();
     }
 
     Optional<Fact.Account> account(Fact.Kind kind, String name) {

@@ -2,17 +2,16 @@ package safekit.core.diagnostics.health;
 
 import static safekit.core.diagnostics.problem.Text.phrase;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import safekit.core.diagnostics.health.CheckResult.Check;
+import safekit.core.diagnostics.health.CheckResult.Level;
 import safekit.core.diagnostics.health.Fact.Account;
 import safekit.core.diagnostics.health.Fact.Kind;
-import safekit.core.diagnostics.problem.Fix;
+import safekit.core.diagnostics.message.CommandText;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Text;
@@ -21,40 +20,31 @@ import safekit.core.diagnostics.problem.Text;
  * Compares the ids of the users and groups that own replicated files. Files are replicated with
  * numeric ids, so each name must have the same id on both nodes.
  */
-final class OwnerChecks {
+record OwnerChecks(NodeFacts reference, NodeFacts standby) {
     /** systemd allocates these ids when a service starts, and adjusts the files itself. */
     private static final long FIRST_DYNAMIC_ID = 61_184;
 
     private static final long LAST_DYNAMIC_ID = 65_519;
 
-    private final NodeFacts reference;
-    private final NodeFacts standby;
-
-    private OwnerChecks(NodeFacts reference, NodeFacts standby) {
-        this.reference = reference;
-        this.standby = standby;
-    }
-
-    static List<CheckResult> compare(
-            CheckedModule module, NodeFacts reference, List<NodeFacts> nodes) {
+    static void compare(
+            CheckedModule module, NodeFacts reference, List<NodeFacts> nodes, CheckLog log) {
         boolean comparable =
                 module.replicates()
                         && nodes.size() > 1
                         && rolesAreKnown(nodes)
-                        && nodes.stream().allMatch(node -> node.has(Fact.Topic.ACCOUNTS))
+                        && NodeFacts.allHave(nodes, Fact.Topic.ACCOUNTS)
                         && (reference.isActive()
                                 ? reference.has(Fact.Topic.OWNERS)
-                                : nodes.stream().allMatch(node -> node.has(Fact.Topic.OWNERS)));
+                                : NodeFacts.allHave(nodes, Fact.Topic.OWNERS));
         if (!comparable) {
-            return List.of();
+            return;
         }
-        var findings = new ArrayList<CheckResult>();
         for (NodeFacts node : nodes) {
             if (!node.node().equals(reference.node())) {
-                new OwnerChecks(reference, node).mismatch().ifPresent(findings::add);
+                new OwnerChecks(reference, node).reportMismatch(log);
             }
         }
-        return CheckResult.orElse(findings, Check.OWNERS.ok(phrase("ok.owners")));
+        log.otherwiseOk(phrase("ok.owners"));
     }
 
     /** Otherwise the secondary, whose data carries foreign ids, might be taken as the reference. */
@@ -83,22 +73,20 @@ final class OwnerChecks {
                 && (home.startsWith(directory + "/") || (directory + "/").startsWith(home));
     }
 
-    private Optional<CheckResult> mismatch() {
+    private void reportMismatch(CheckLog log) {
         List<Account> differing = relevantAccounts().stream().filter(this::differs).toList();
         if (differing.isEmpty()) {
-            return Optional.empty();
+            return;
         }
+        List<Text> accounts = differing.stream().map(this::describe).toList();
         boolean fatal = differing.stream().anyMatch(this::breaksFailover);
         Problem problem =
                 ProblemCode.OWNERS_DIFFER
                         .on(standby.node())
-                        .with(
-                                "accounts",
-                                CheckResult.abridge(
-                                        differing.stream().map(this::describe).toList(), "; "))
+                        .with("accounts", CheckResult.abridge(accounts, "; "))
                         .with("effect", fatal ? phrase("owner.fatal") : phrase("owner.harmless"))
-                        .fixedBy(Fix.on(standby.node(), command(differing)));
-        return Optional.of(fatal ? Check.OWNERS.error(problem) : Check.OWNERS.warn(problem));
+                        .fixedOnNodeBy(command(differing));
+        log.add(fatal ? Level.ERROR : Level.WARN, problem);
     }
 
     /** The owners of the reference's files and the users of its services, users first. */
@@ -167,13 +155,8 @@ final class OwnerChecks {
                 arguments.add(argument(account));
             } else {
                 // The user has to be created, which needs its group, home directory and shell.
-                arguments.add(
-                        String.join(
-                                ":",
-                                argument(account),
-                                group.name(),
-                                account.home(),
-                                account.shell()));
+                String details = String.join(":", group.name(), account.home(), account.shell());
+                arguments.add(argument(account) + ":" + details);
                 if (counterpart(group).isEmpty()) {
                     arguments.add(argument(group));
                 }
@@ -181,27 +164,21 @@ final class OwnerChecks {
         }
         differing.forEach(account -> swapPartner(account).ifPresent(arguments::add));
         return arguments.stream()
-                .map(CheckResult::quote)
+                .map(CommandText::shellWord)
                 .collect(Collectors.joining(" ", "safekit -r setids ", ""));
     }
 
     /** If the account and another one have each other's ids, the argument for that other one. */
     private Optional<String> swapPartner(Account account) {
+        Optional<Long> formerId = counterpart(account).map(Account::id);
         return standby.account(account.kind(), account.id())
                 .flatMap(holder -> reference.account(holder.kind(), holder.name()))
-                .filter(
-                        partner ->
-                                counterpart(account)
-                                        .filter(former -> former.id() == partner.id())
-                                        .isPresent())
+                .filter(partner -> formerId.equals(Optional.of(partner.id())))
                 .map(OwnerChecks::argument);
     }
 
     private static String argument(Account account) {
-        return word(account.kind()) + ":" + account.name() + ":" + account.id();
-    }
-
-    private static String word(Kind kind) {
-        return kind.name().toLowerCase(Locale.ROOT);
+        String kind = account.kind().name().toLowerCase(Locale.ROOT);
+        return kind + ":" + account.name() + ":" + account.id();
     }
 }

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import safekit.core.diagnostics.health.CheckResult.Check;
 import safekit.core.diagnostics.problem.Fix;
+import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Text;
 import safekit.core.diagnostics.status.Condition;
@@ -22,42 +22,33 @@ import safekit.core.diagnostics.status.ProtectionState;
 final class ProtectionChecks {
     private ProtectionChecks() {}
 
-    static List<CheckResult> compare(CheckedModule module, List<NodeFacts> nodes) {
+    static void compare(CheckedModule module, List<NodeFacts> nodes, CheckLog log) {
         var conditions = new LinkedHashMap<String, Condition>();
         nodes.forEach(node -> node.condition().ifPresent(now -> conditions.put(node.node(), now)));
         ConfiguredProtection protection = module.protection();
-        return switch (protection.kind()) {
-            case NONE -> List.of(unprotected(module));
-            case WITNESS -> List.of(witness(module, conditions));
+        switch (protection.kind()) {
+            case NONE -> log.warn(unprotected(module));
+            case WITNESS -> witness(module, conditions, log);
             case ARBITER, FENCING -> {
                 Text what =
                         protection.kind() == ProtectionState.Kind.ARBITER
                                 ? phrase("ok.arbiter", protection.arbiter())
                                 : phrase("ok.fencing");
-                List<CheckResult> findings =
-                        new ProtectionJudge(module.name(), conditions)
-                                .problems().stream().map(Check.WITNESS::warn).toList();
-                yield CheckResult.orElse(findings, Check.WITNESS.ok(what));
+                new ProtectionJudge(module.name(), conditions).problems().forEach(log::warn);
+                log.otherwiseOk(what);
             }
-        };
-    }
-
-    private static CheckResult unprotected(CheckedModule module) {
-
-        if (!module.spareNodes().isEmpty()) {
-            return Check.WITNESS.warn(
-                    ProblemCode.NO_PROTECTION
-                            .problem()
-                            .with("advice", phrase("arbiter.prevents"))
-                            .fixedBy(addArbiter(module)));
         }
-        return Check.WITNESS.warn(
-                ProblemCode.NO_PROTECTION
-                        .problem()
-                        .with("advice", phrase("arbiter.alternatives", module.userconfig())));
     }
 
-    private static CheckResult witness(CheckedModule module, Map<String, Condition> conditions) {
+    private static Problem unprotected(CheckedModule module) {
+        Problem problem = ProblemCode.NO_PROTECTION.problem();
+        return module.spareNodes().isEmpty()
+                ? problem.with("advice", phrase("arbiter.alternatives", module.userconfig()))
+                : problem.with("advice", phrase("arbiter.prevents")).fixedBy(addArbiter(module));
+    }
+
+    private static void witness(
+            CheckedModule module, Map<String, Condition> conditions, CheckLog log) {
         var failing = new ArrayList<String>();
         conditions.forEach(
                 (node, condition) -> {
@@ -67,16 +58,15 @@ final class ProtectionChecks {
                     }
                 });
         if (!failing.isEmpty()) {
-            return Check.WITNESS.warn(
+            log.warn(
                     ProblemCode.WITNESS_UNREACHABLE
                             .problem()
                             .with("nodes", Text.and(failing))
-                            .fixedBy(Fix.run("safekit status")));
+                            .fixedBy("safekit status"));
+        } else if (!module.spareNodes().isEmpty()) {
+            log.warn(ProblemCode.WITNESS_ONLY.problem().fixedBy(addArbiter(module)));
         }
-        if (module.spareNodes().isEmpty()) {
-            return Check.WITNESS.ok(phrase("ok.witness"));
-        }
-        return Check.WITNESS.warn(ProblemCode.WITNESS_ONLY.problem().fixedBy(addArbiter(module)));
+        log.otherwiseOk(phrase("ok.witness"));
     }
 
     private static Fix addArbiter(CheckedModule module) {

@@ -1,6 +1,6 @@
 package safekit.core.diagnostics.health;
 
-import static safekit.core.diagnostics.health.CheckResult.quote;
+import static safekit.core.diagnostics.message.CommandText.shellWord;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -80,10 +80,7 @@ public record SelinuxChecks(
                 .with("permissions", denial.permissions())
                 .with("class", denial.targetClass())
                 .with("type", denial.targetType())
-                .fixedBy(
-                        Fix.run(
-                                "grep -F '(%s)' %s | audit2allow"
-                                        .formatted(denial.event(), AUDIT_LOG)));
+                .fixedBy("grep -F '(%s)' %s | audit2allow".formatted(denial.event(), AUDIT_LOG));
     }
 
     /** Labels are replicated, so the directory must be relabeled on all nodes at once. */
@@ -92,7 +89,10 @@ public record SelinuxChecks(
         String pattern = directory.replaceAll("[.+*?^$|(){}\\[\\]\\\\]", "\\\\$0") + "(/.*)?";
         String relabel =
                 "semanage fcontext -a -t %s %s; restorecon -RF %s"
-                        .formatted(wanted, quote(pattern.replace(" ", "\\s")), quote(directory));
+                        .formatted(
+                                wanted,
+                                shellWord(pattern.replace(" ", "\\s")),
+                                shellWord(directory));
         var steps = new ArrayList<Fix>();
         steps.add(Fix.run("safekit module stop -m " + module).when("when.interruption"));
         steps.add(Fix.run(everywhere + " rfs open -m " + module));

@@ -1,6 +1,6 @@
 package safekit.core.diagnostics.health;
 
-import static safekit.core.diagnostics.health.CheckResult.quote;
+import static safekit.core.diagnostics.message.CommandText.shellWord;
 import static safekit.core.diagnostics.problem.Text.phrase;
 
 import java.util.ArrayList;
@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import safekit.core.base.ModuleState;
 import safekit.core.diagnostics.health.CheckResult.Check;
@@ -22,94 +21,74 @@ import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Text;
 
 /** Checks the application's services, and compares their packages and configuration files. */
-final class ServiceChecks {
+record ServiceChecks(CheckedModule module, NodeFacts reference, List<NodeFacts> nodes) {
     private static final String LOADED = "loaded";
 
-    private final CheckedModule module;
-    private final NodeFacts reference;
-    private final List<NodeFacts> nodes;
-
-    ServiceChecks(CheckedModule module, NodeFacts reference, List<NodeFacts> nodes) {
-        this.module = module;
-        this.reference = reference;
-        this.nodes = nodes;
-    }
-
-    List<CheckResult> compare() {
+    void compare(List<CheckResult> results) {
         if (nodes.stream().allMatch(node -> node.all(Unit.class).isEmpty())) {
-            return List.of();
+            return;
         }
-        var results = new ArrayList<CheckResult>();
+        var log = new CheckLog(Check.SERVICES, results);
         for (NodeFacts node : nodes) {
-            node.all(Unit.class).forEach(unit -> results.addAll(unit(node, unit)));
+            node.all(Unit.class).forEach(unit -> unit(node, unit, log));
             if (node.has(Topic.SERVICES)) {
-                results.addAll(missingParts(node));
+                missingParts(node, log);
             }
         }
-        if (results.isEmpty() && nodes.stream().allMatch(node -> node.has(Topic.SERVICES))) {
-            results.add(Check.SERVICES.ok(phrase("ok.services")));
+        if (NodeFacts.allHave(nodes, Topic.SERVICES)) {
+            log.otherwiseOk(phrase("ok.services"));
         }
-        results.addAll(
-                pairwise(Topic.PACKAGES, this::packages, Check.PACKAGES.ok(phrase("ok.packages"))));
-        results.addAll(
-                pairwise(
-                        Topic.CONFIGURATION,
-                        this::configuration,
-                        Check.CONFIGURATION.ok(phrase("ok.configuration"))));
-        return results;
+        var packages = new CheckLog(Check.PACKAGES, results);
+        pairwise(Topic.PACKAGES, this::packages, phrase("ok.packages"), packages);
+        var files = new CheckLog(Check.CONFIGURATION, results);
+        pairwise(Topic.CONFIGURATION, this::configuration, phrase("ok.configuration"), files);
     }
 
-    private List<CheckResult> unit(NodeFacts facts, Unit unit) {
+    private void unit(NodeFacts facts, Unit unit, CheckLog log) {
         String node = facts.node();
-        String name = quote(unit.unit());
+        String name = shellWord(unit.unit());
         if (!unit.loadState().equals(LOADED)) {
-            return List.of(notLoaded(facts, unit));
+            log.error(notLoaded(facts, unit));
+            return;
         }
-        var findings = new ArrayList<CheckResult>();
         if (unit.running() && module.replicates() && facts.isReadyIn(ModuleState.SECOND)) {
-            findings.add(
-                    Check.SERVICES.error(
-                            ProblemCode.SERVICE_ON_SECONDARY
-                                    .on(node)
-                                    .about(unit.unit())
-                                    .fixedBy(Fix.on(node, "systemctl stop " + name))));
+            log.error(
+                    ProblemCode.SERVICE_ON_SECONDARY
+                            .on(node)
+                            .about(unit.unit())
+                            .fixedOnNodeBy("systemctl stop " + name));
         }
         if (unit.enabled()) {
-            findings.add(
-                    Check.SERVICES.warn(
-                            ProblemCode.SERVICE_ENABLED
-                                    .on(node)
-                                    .about(unit.unit())
-                                    .fixedBy(Fix.on(node, "systemctl disable " + name))));
+            log.warn(
+                    ProblemCode.SERVICE_ENABLED
+                            .on(node)
+                            .about(unit.unit())
+                            .fixedOnNodeBy("systemctl disable " + name));
         }
-        return findings;
     }
 
-    private CheckResult notLoaded(NodeFacts facts, Unit unit) {
+    private Problem notLoaded(NodeFacts facts, Unit unit) {
         String node = facts.node();
-        String name = quote(unit.unit());
+        String name = shellWord(unit.unit());
         return switch (unit.loadState()) {
             case "not-found" ->
                     missing(facts, unit.service(), ProblemCode.SERVICE_MISSING, unit.unit());
             case "masked" ->
-                    Check.SERVICES.error(
-                            ProblemCode.SERVICE_MASKED
-                                    .on(node)
-                                    .about(unit.unit())
-                                    .fixedBy(Fix.on(node, "systemctl unmask " + name)));
+                    ProblemCode.SERVICE_MASKED
+                            .on(node)
+                            .about(unit.unit())
+                            .fixedOnNodeBy("systemctl unmask " + name);
             default ->
-                    Check.SERVICES.error(
-                            ProblemCode.SERVICE_INVALID
-                                    .on(node)
-                                    .about(unit.unit())
-                                    .with("state", unit.loadState())
-                                    .fixedBy(Fix.on(node, "systemd-analyze verify " + name)));
+                    ProblemCode.SERVICE_INVALID
+                            .on(node)
+                            .about(unit.unit())
+                            .with("state", unit.loadState())
+                            .fixedOnNodeBy("systemd-analyze verify " + name);
         };
     }
 
     /** Worker units and files that a service has on the reference and lacks on this node. */
-    private List<CheckResult> missingParts(NodeFacts node) {
-        var findings = new ArrayList<CheckResult>();
+    private void missingParts(NodeFacts node, CheckLog log) {
         List<Unit> units = node.all(Unit.class);
         for (Unit worker : reference.all(Unit.class)) {
             List<Unit> same =
@@ -117,29 +96,20 @@ final class ServiceChecks {
             boolean installed = same.stream().anyMatch(unit -> unit.loadState().equals(LOADED));
             boolean present = same.stream().anyMatch(unit -> unit.unit().equals(worker.unit()));
             if (module.replicates() && worker.worker() && installed && !present) {
-                findings.add(
-                        missing(
-                                node,
-                                worker.service(),
-                                ProblemCode.SERVICE_MISSING,
-                                worker.unit()));
+                String service = worker.service();
+                log.error(missing(node, service, ProblemCode.SERVICE_MISSING, worker.unit()));
             }
         }
         for (Fact.StartFile file : node.all(Fact.StartFile.class)) {
             var present = new Fact.StartFile(file.service(), file.path(), true);
             if (!file.exists() && nodes.stream().anyMatch(each -> each.facts().contains(present))) {
-                findings.add(
-                        missing(
-                                node,
-                                file.service(),
-                                ProblemCode.SERVICE_FILE_MISSING,
-                                file.path()));
+                String service = file.service();
+                log.error(missing(node, service, ProblemCode.SERVICE_FILE_MISSING, file.path()));
             }
         }
-        return findings;
     }
 
-    private CheckResult missing(NodeFacts node, String service, ProblemCode code, String item) {
+    private Problem missing(NodeFacts node, String service, ProblemCode code, String item) {
         List<String> installed =
                 node.all(InstalledPackage.class).stream().map(InstalledPackage::name).toList();
         List<InstalledPackage> wanted =
@@ -150,19 +120,18 @@ final class ServiceChecks {
                         .toList();
         Problem problem = code.on(node.node()).about(item).with("service", service);
         if (wanted.isEmpty() || !node.has(Topic.PACKAGES)) {
-            return Check.SERVICES.error(problem.with("advice", phrase("service.setUp")));
+            return problem.with("advice", phrase("service.setUp"));
         }
-        return Check.SERVICES.error(
-                problem.with("advice", phrase("service.install"))
-                        .fixedBy(
-                                install(node.node(), wanted),
-                                Fix.on(node.node(), "systemctl disable --now " + quote(service))));
+        return problem.with("advice", phrase("service.install"))
+                .fixedBy(
+                        install(node.node(), wanted),
+                        Fix.on(node.node(), "systemctl disable --now " + shellWord(service)));
     }
 
     private Fix install(String node, List<InstalledPackage> packages) {
         String names =
                 packages.stream()
-                        .map(each -> quote(each.name()))
+                        .map(each -> shellWord(each.name()))
                         .distinct()
                         .collect(Collectors.joining(" "));
         return Fix.on(
@@ -171,38 +140,36 @@ final class ServiceChecks {
                         .formatted(module.name(), packages.getFirst().installer(), names));
     }
 
+    private interface Comparison {
+        void run(NodeFacts node, String service, CheckLog log);
+    }
+
     /** Compares each node with the reference, if they have the facts of this topic. */
-    private List<CheckResult> pairwise(
-            Topic topic, BiFunction<NodeFacts, String, List<CheckResult>> compare, CheckResult ok) {
-        if (nodes.size() < 2 || !nodes.stream().allMatch(node -> node.has(topic))) {
-            return List.of();
+    private void pairwise(Topic topic, Comparison comparison, Text ok, CheckLog log) {
+        if (nodes.size() < 2 || !NodeFacts.allHave(nodes, topic)) {
+            return;
         }
         List<String> services =
                 reference.all(Unit.class).stream().map(Unit::service).distinct().toList();
-        var findings = new ArrayList<CheckResult>();
         for (NodeFacts node : nodes) {
-            services.forEach(service -> findings.addAll(compare.apply(node, service)));
+            services.forEach(service -> comparison.run(node, service, log));
         }
-        return CheckResult.orElse(findings, ok);
+        log.otherwiseOk(ok);
     }
 
-    private List<CheckResult> packages(NodeFacts node, String service) {
+    private void packages(NodeFacts node, String service, CheckLog log) {
         Map<String, String> expected = versions(reference, service);
         Map<String, String> actual = versions(node, service);
         List<String> differing = differingKeys(expected, actual);
         if (differing.isEmpty()) {
-            return List.of();
+            return;
         }
         var details = new ArrayList<Text>();
         for (String name : differing) {
+            Text wanted = version(expected, name);
+            Text found = version(actual, name);
             details.add(
-                    phrase(
-                            "service.versions",
-                            name,
-                            version(expected, name),
-                            reference.node(),
-                            version(actual, name),
-                            node.node()));
+                    phrase("service.versions", name, wanted, reference.node(), found, node.node()));
         }
         var steps = new ArrayList<Fix>();
         for (NodeFacts target : List.of(node, reference)) {
@@ -215,13 +182,12 @@ final class ServiceChecks {
                 steps.add(install(target.node(), wanted).when("when.behind", target.node()));
             }
         }
-        return List.of(
-                Check.PACKAGES.warn(
-                        ProblemCode.PACKAGES_DIFFER
-                                .on(node.node())
-                                .about(service)
-                                .with("versions", CheckResult.abridge(details, "; "))
-                                .fixedBy(steps)));
+        log.warn(
+                ProblemCode.PACKAGES_DIFFER
+                        .on(node.node())
+                        .about(service)
+                        .with("versions", CheckResult.abridge(details, "; "))
+                        .fixedBy(steps));
     }
 
     private static Text version(Map<String, String> versions, String name) {
@@ -239,7 +205,7 @@ final class ServiceChecks {
         return versions;
     }
 
-    private List<CheckResult> configuration(NodeFacts node, String service) {
+    private void configuration(NodeFacts node, String service, CheckLog log) {
         Map<String, String> expected = digests(reference, service);
         Map<String, String> actual = digests(node, service);
         var details = new ArrayList<Text>();
@@ -249,15 +215,14 @@ final class ServiceChecks {
             details.add(both ? Text.of(path) : phrase("service.onlyOn", path, holder));
         }
         if (details.isEmpty()) {
-            return List.of();
+            return;
         }
-        return List.of(
-                Check.CONFIGURATION.warn(
-                        ProblemCode.SERVICE_FILES_DIFFER
-                                .on(node.node())
-                                .about(service)
-                                .with("reference", reference.node())
-                                .with("files", CheckResult.abridge(details, ", "))));
+        log.warn(
+                ProblemCode.SERVICE_FILES_DIFFER
+                        .on(node.node())
+                        .about(service)
+                        .with("reference", reference.node())
+                        .with("files", CheckResult.abridge(details, ", ")));
     }
 
     private static Map<String, String> digests(NodeFacts node, String service) {

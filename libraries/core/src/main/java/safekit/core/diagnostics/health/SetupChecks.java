@@ -27,9 +27,7 @@ public final class SetupChecks {
         var risks = new ArrayList<Problem>();
         if (!startsAtBoot) {
             risks.add(
-                    ProblemCode.NOT_STARTED_AT_BOOT
-                            .here()
-                            .fixedBy(Fix.run("safekit boot on -m " + module)));
+                    ProblemCode.NOT_STARTED_AT_BOOT.here().fixedBy("safekit boot on -m " + module));
         }
         if (config.user() != null && !monitorsApplication(config)) {
             risks.add(ProblemCode.APPLICATION_NOT_MONITORED.problem());
@@ -47,16 +45,14 @@ public final class SetupChecks {
                 .results()
                 .map(found -> Paths.normal(found.group(1).replace("\"", "").replace("\\040", " ")))
                 .distinct()
-                .filter(
-                        path ->
-                                config.directories().stream()
-                                        .anyMatch(
-                                                each ->
-                                                        !each.hasImage()
-                                                                && Paths.contains(
-                                                                        each.directory(), path)))
+                .filter(path -> isReplicatedWithoutImage(config, path))
                 .<Fact>map(path -> new Fact.Risk(ProblemCode.NFS_NEEDS_IMAGE.here().about(path)))
                 .toList();
+    }
+
+    private static boolean isReplicatedWithoutImage(ModuleConfig config, String path) {
+        return config.directories().stream()
+                .anyMatch(each -> !each.hasImage() && Paths.contains(each.directory(), path));
     }
 
     /** The risk that a failover goes unnoticed. */
@@ -100,7 +96,7 @@ public final class SetupChecks {
     }
 
     private static List<Fact> risk(ProblemCode code, String command) {
-        return List.of(new Fact.Risk(code.problem().fixedBy(Fix.run(command))));
+        return List.of(new Fact.Risk(code.problem().fixedBy(command)));
     }
 
     private static boolean monitorsApplication(ModuleConfig config) {
@@ -114,7 +110,7 @@ public final class SetupChecks {
     }
 
     /** A risk that concerns no particular node is listed once. */
-    static List<CheckResult> compare(List<NodeFacts> nodes) {
+    static void compare(List<NodeFacts> nodes, CheckLog log) {
         var distinct = new LinkedHashMap<String, Problem>();
         for (NodeFacts node : nodes) {
             for (Fact.Risk risk : node.all(Fact.Risk.class)) {
@@ -122,6 +118,6 @@ public final class SetupChecks {
                 distinct.putIfAbsent(problem.id(), problem);
             }
         }
-        return distinct.values().stream().map(CheckResult.Check.SETUP::warn).toList();
+        distinct.values().forEach(log::warn);
     }
 }

@@ -1,9 +1,8 @@
 package safekit.core.diagnostics.health;
 
-import static safekit.core.diagnostics.health.CheckResult.quote;
+import static safekit.core.diagnostics.message.CommandText.shellWord;
 import static safekit.core.diagnostics.problem.Text.phrase;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,36 +36,29 @@ final class StorageChecks {
 
     private StorageChecks() {}
 
-    static List<CheckResult> compare(NodeFacts reference, List<NodeFacts> nodes) {
-        var mounts = new ArrayList<CheckResult>();
-        var space = new ArrayList<CheckResult>();
-        var types = new ArrayList<CheckResult>();
+    static void compare(NodeFacts reference, List<NodeFacts> nodes, List<CheckResult> results) {
+        var mounts = new CheckLog(Check.VOLUMES, results);
+        var space = new CheckLog(Check.SPACE, results);
+        var types = new CheckLog(Check.FILESYSTEMS, results);
         for (NodeFacts node : nodes) {
-            mounts.addAll(mounts(node));
+            mounts(node, mounts);
             for (Volume volume : node.all(Volume.class)) {
-                space.addAll(space(node.node(), volume));
+                space(node.node(), volume, space);
                 for (Volume source : reference.all(Volume.class)) {
                     if (source.directory().equals(volume.directory()) && !node.equals(reference)) {
-                        space.addAll(capacity(reference, source, node, volume));
-                        types.addAll(types(reference.node(), source, node.node(), volume));
+                        capacity(reference, source, node, volume, space);
+                        types(reference.node(), source, node.node(), volume, types);
                     }
                 }
             }
         }
-        var results = new ArrayList<CheckResult>();
         if (nodes.stream().noneMatch(node -> node.all(Volume.class).isEmpty())) {
-            if (mounts.isEmpty()) {
-                mounts.add(Check.VOLUMES.ok(phrase("ok.volumes")));
-            }
-            if (space.isEmpty()) {
-                space.add(Check.SPACE.ok(phrase("ok.space")));
-            }
-            if (types.isEmpty() && nodes.size() > 1) {
-                types.add(Check.FILESYSTEMS.ok(phrase("ok.filesystems")));
+            mounts.otherwiseOk(phrase("ok.volumes"));
+            space.otherwiseOk(phrase("ok.space"));
+            if (nodes.size() > 1) {
+                types.otherwiseOk(phrase("ok.filesystems"));
             }
         }
-        List.of(mounts, space, types).forEach(results::addAll);
-        return results;
     }
 
     /** The size of a node's replicated files, as far as they were examined. */
@@ -74,67 +66,56 @@ final class StorageChecks {
         return node.all(Fact.Contents.class).stream().mapToLong(Fact.Contents::bytes).sum();
     }
 
-    private static List<CheckResult> mounts(NodeFacts facts) {
+    private static void mounts(NodeFacts facts, CheckLog log) {
         String node = facts.node();
-        var findings = new ArrayList<CheckResult>();
         for (Fact.Unmounted volume : facts.all(Fact.Unmounted.class)) {
-            findings.add(
-                    Check.VOLUMES.warn(
-                            ProblemCode.VOLUME_UNMOUNTED
-                                    .on(node)
-                                    .about(volume.mountPoint())
-                                    .with("directory", volume.directory())
-                                    .fixedBy(
-                                            Fix.on(
-                                                    node,
-                                                    "findmnt --fstab "
-                                                            + quote(volume.mountPoint())))));
+            log.warn(
+                    ProblemCode.VOLUME_UNMOUNTED
+                            .on(node)
+                            .about(volume.mountPoint())
+                            .with("directory", volume.directory())
+                            .fixedOnNodeBy("findmnt --fstab " + shellWord(volume.mountPoint())));
         }
         for (Volume volume : facts.all(Volume.class)) {
             if (volume.readOnly()) {
-                findings.add(
-                        Check.VOLUMES.error(
-                                ProblemCode.VOLUME_READ_ONLY
-                                        .on(node)
-                                        .about(volume.directory())
-                                        .with("mountPoint", volume.mountPoint())
-                                        .fixedBy(
-                                                Fix.on(
-                                                        node,
-                                                        "journalctl --no-pager -k -p warning"))));
+                log.error(
+                        ProblemCode.VOLUME_READ_ONLY
+                                .on(node)
+                                .about(volume.directory())
+                                .with("mountPoint", volume.mountPoint())
+                                .fixedOnNodeBy("journalctl --no-pager -k -p warning"));
             }
         }
-        return findings;
     }
 
-    private static List<CheckResult> space(String node, Volume volume) {
+    private static void space(String node, Volume volume, CheckLog log) {
 
-        var show = Fix.on(node, "df -h --output " + quote(volume.directory()));
+        var show = Fix.on(node, "df -h --output " + shellWord(volume.directory()));
         Problem full = ProblemCode.VOLUME_FULL.on(node).about(volume.directory()).fixedBy(show);
         Problem low =
                 ProblemCode.VOLUME_NEARLY_FULL.on(node).about(volume.directory()).fixedBy(show);
         boolean counted = volume.totalInodes() > 0;
         if (volume.freeBytes() < MIB) {
-            return List.of(Check.SPACE.error(full.with("shortage", phrase("volume.full"))));
+            log.error(full.with("shortage", phrase("volume.full")));
+            return;
         } else if (counted && volume.freeInodes() == 0) {
-            return List.of(Check.SPACE.error(full.with("shortage", phrase("volume.noInodes"))));
+            log.error(full.with("shortage", phrase("volume.noInodes")));
+            return;
         }
-        var findings = new ArrayList<CheckResult>();
         if (volume.freeBytes() < volume.totalBytes() / 100 * LOW_PERCENT) {
             Text left =
                     phrase("volume.lowSpace", volume.freeBytes() / MIB, volume.totalBytes() / MIB);
-            findings.add(Check.SPACE.warn(low.with("shortage", left)));
+            log.warn(low.with("shortage", left));
         }
         if (counted && volume.freeInodes() < volume.totalInodes() / 100 * LOW_PERCENT) {
             Text left = phrase("volume.lowInodes", volume.freeInodes(), volume.totalInodes());
-            findings.add(Check.SPACE.warn(low.with("shortage", left)));
+            log.warn(low.with("shortage", left));
         }
-        return findings;
     }
 
     /** Only a warning, because sparse or compressed files need less space than their size. */
-    private static List<CheckResult> capacity(
-            NodeFacts reference, Volume source, NodeFacts node, Volume volume) {
+    private static void capacity(
+            NodeFacts reference, Volume source, NodeFacts node, Volume volume, CheckLog log) {
         boolean dedicated = source.mountPoint().equals(source.directory());
         long needed =
                 dedicated
@@ -145,16 +126,15 @@ final class StorageChecks {
                         ? volume.totalBytes()
                         : volume.freeBytes() + bytes(node, volume.directory());
         if (needed <= room || node.isReadyIn(ModuleState.SECOND) || !node.has(Fact.Topic.OWNERS)) {
-            return List.of();
+            return;
         }
-        return List.of(
-                Check.SPACE.warn(
-                        ProblemCode.VOLUME_TOO_SMALL
-                                .on(node.node())
-                                .about(volume.directory())
-                                .with("needed", needed / MIB)
-                                .with("reference", reference.node())
-                                .with("room", room / MIB)));
+        log.warn(
+                ProblemCode.VOLUME_TOO_SMALL
+                        .on(node.node())
+                        .about(volume.directory())
+                        .with("needed", needed / MIB)
+                        .with("reference", reference.node())
+                        .with("room", room / MIB));
     }
 
     private static long bytes(NodeFacts node, String directory) {
@@ -164,23 +144,22 @@ final class StorageChecks {
                 .sum();
     }
 
-    private static List<CheckResult> types(String first, Volume one, String second, Volume other) {
+    private static void types(String first, Volume one, String second, Volume other, CheckLog log) {
         if (one.type().equals(other.type())) {
-            return List.of();
+            return;
         }
         List<Text> limits =
                 Stream.of(one.type(), other.type())
                         .map(LIMITS::get)
                         .filter(Objects::nonNull)
                         .toList();
-        return List.of(
-                Check.FILESYSTEMS.warn(
-                        ProblemCode.FILESYSTEMS_DIFFER
-                                .on(second)
-                                .about(one.directory())
-                                .with("referenceType", one.type())
-                                .with("reference", first)
-                                .with("type", other.type())
-                                .with("limits", Text.join(" ", limits))));
+        log.warn(
+                ProblemCode.FILESYSTEMS_DIFFER
+                        .on(second)
+                        .about(one.directory())
+                        .with("referenceType", one.type())
+                        .with("reference", first)
+                        .with("type", other.type())
+                        .with("limits", Text.join(" ", limits)));
     }
 }

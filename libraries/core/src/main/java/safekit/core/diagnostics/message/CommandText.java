@@ -1,5 +1,6 @@
 package safekit.core.diagnostics.message;
 
+import java.util.List;
 import java.util.function.Predicate;
 
 /** Texts that the {@code safekit} command prints itself. */
@@ -11,8 +12,8 @@ public final class CommandText {
     public static final String SAFEADMIN_NOT_RUNNING =
             "Error: safeadmin administrator daemon not running";
 
-    /** A directory cannot be replicated because it is in use, or is the root of a file system. */
-    public static final String DEVICE_BUSY = "Error: Device or resource busy";
+    private static final int TAIL_LINES = 3;
+    private static final int TAIL_LENGTH = 400;
 
     private CommandText() {}
 
@@ -37,24 +38,16 @@ public final class CommandText {
                 : "'" + text.replace("'", "'\\''") + "'";
     }
 
-    /** The error for a text that is no time, or for a time that its attribute cannot hold. */
-    public static String invalidTime(String value, String attribute, String unit) {
-        return "Error: invalid value '%s' for the attribute %s (expected time unit: '%s')"
-                .formatted(value, attribute, unit);
+    /** The end of a program's output as one short line, for quoting in a message. */
+    public static String tail(List<String> lines, String separator) {
+        int first = Math.max(0, lines.size() - TAIL_LINES);
+        String text = String.join(separator, lines.subList(first, lines.size()));
+        int excess = text.length() - TAIL_LENGTH;
+        return excess > 0 ? "..." + text.substring(excess) : text;
     }
 
     /** The line that stands before the output of each server when a command runs on several. */
     public static String server(String url) {
         return "---------------- Server=" + url + " ----------------";
-    }
-
-    /** The web service of a server refused the connection. */
-    public static String connectionRefused(String address, int port) {
-        return "curl: (7) Failed to connect to " + address + " port " + port;
-    }
-
-    /** The web service of a server did not answer in time. */
-    public static String connectionTimedOut(String address, int port) {
-        return "curl: (28) Failed to connect to " + address + " port " + port + ": timed out";
     }
 }

@@ -5,12 +5,11 @@
  * compares all messages with a list that was written by hand.
  *
  * <ul>
- *   <li>{@link safekit.core.diagnostics.message.Message}: the messages of the module log
- *   <li>{@link safekit.core.diagnostics.message.LogLine}: one line of the module log
- *   <li>{@link safekit.core.diagnostics.message.CommandLogLine}: one line of the node's command log
- *   <li>{@link safekit.core.diagnostics.message.CommandText}: what the {@code safekit} command
- *       prints
- *   <li>{@link safekit.core.diagnostics.message.CalledBy}: who ordered an action, in words
+ *   <li>{@link Message}: the messages of the module log
+ *   <li>{@link LogLine}: one line of the module log
+ *   <li>{@link CommandLogLine}: one line of the node's command log
+ *   <li>{@link CommandText}: what the {@code safekit} command prints
+ *   <li>{@link CalledBy}: who ordered an action, in words
  * </ul>
  *
  * <p>Scripts may search for these texts, so they must not change. A {@code PRINT_EVENT} line gets

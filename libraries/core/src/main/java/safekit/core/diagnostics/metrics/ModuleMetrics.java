@@ -63,12 +63,8 @@ public record ModuleMetrics(
         }
         ProtectionState protection = condition.protection();
         if (protection != null) {
-            samples.add(
-                    Metric.PROTECTION_INFO,
-                    1,
-                    module,
-                    protection.kind().word(),
-                    protection.arbiter());
+            String kind = protection.kind().word();
+            samples.add(Metric.PROTECTION_INFO, 1, module, kind, protection.arbiter());
             if (protection.works() || protection.fails()) {
                 samples.addFlag(Metric.PROTECTION_UP, protection.works(), module);
             }
@@ -139,11 +135,8 @@ public record ModuleMetrics(
     private void share(Samples samples, String resource, String value) {
         Matcher share = SHARE.matcher(resource + "=" + value);
         if (mode == Mode.FARM && share.matches()) {
-            samples.add(
-                    Metric.FARM_SHARE_RATIO,
-                    Integer.parseInt(share.group(2)) / 100.0,
-                    module,
-                    share.group(1));
+            double ratio = Integer.parseInt(share.group(2)) / 100.0;
+            samples.add(Metric.FARM_SHARE_RATIO, ratio, module, share.group(1));
         }
     }
 

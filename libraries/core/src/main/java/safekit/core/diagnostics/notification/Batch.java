@@ -1,7 +1,6 @@
 package safekit.core.diagnostics.notification;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,10 +74,9 @@ public record Batch(List<Notification> events, long dueMillis) {
         for (Notification each : events.subList(0, taken).reversed()) {
             Integer count = counts.remove(identity(each));
             if (count != null) {
-                merged.add(each.withCount(count));
+                merged.addFirst(each.withCount(count));
             }
         }
-        Collections.reverse(merged);
         return merged;
     }
 

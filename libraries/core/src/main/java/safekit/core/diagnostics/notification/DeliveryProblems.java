@@ -15,7 +15,7 @@ public final class DeliveryProblems {
                 .here()
                 .about(target)
                 .with("error", error)
-                .fixedBy(Fix.run("safekit notification test " + CommandText.shellWord(target)));
+                .fixedBy("safekit notification test " + CommandText.shellWord(target));
     }
 
     public static Problem notRunning(String logCommand) {
@@ -25,9 +25,7 @@ public final class DeliveryProblems {
     }
 
     public static Problem noTarget() {
-        return ProblemCode.NOTIFICATION_NO_TARGET
-                .here()
-                .fixedBy(Fix.run("safekit help notification"));
+        return ProblemCode.NOTIFICATION_NO_TARGET.here().fixedBy("safekit help notification");
     }
 
     public static Problem invalidFile(String error) {
@@ -35,14 +33,14 @@ public final class DeliveryProblems {
                 .here()
                 .about(Target.OF_FILE)
                 .with("error", error)
-                .fixedBy(Fix.run("safekit -r safenotif -testconfiguration"));
+                .fixedBy("safekit -r safenotif -testconfiguration");
     }
 
     public static Problem notCollected(String error) {
         return ProblemCode.NOTIFICATIONS_NOT_COLLECTED
                 .here()
                 .with("error", error)
-                .fixedBy(Fix.run("safekit notification status"));
+                .fixedBy("safekit notification status");
     }
 
     /** A notice, not a problem: the cluster's target of that name is in use. */

@@ -3,9 +3,11 @@ package safekit.core.diagnostics.notification;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import safekit.core.diagnostics.message.Level;
 import safekit.core.diagnostics.message.LogLine;
 import safekit.core.diagnostics.message.Message;
+import safekit.core.diagnostics.notification.Notification.Log;
 
 /**
  * How far the log of a module has been read, and what must be remembered from it to recognize a
@@ -29,7 +31,15 @@ public record LogPosition(long id, long micros, String state, int trigger, boole
             LogLine line,
             String module,
             String node,
-            String peer) {}
+            String peer) {
+        /** Alarms, which have no {@code log}, are urgent. */
+        private Notification event(String type, String severity, String text, @Nullable Log log) {
+            String when = Notification.format(time);
+            boolean urgent = log == null;
+            return new Notification(
+                    "", 0, type, when, node, module, severity, urgent, 1, text, null, log, null);
+        }
+    }
 
     /** The position after a line, and the events of that line. */
     public record Step(LogPosition position, List<Notification> events) {}
@@ -74,26 +84,13 @@ public record LogPosition(long id, long micros, String state, int trigger, boole
     private Notification logged(Line read, String next) {
         LogLine line = read.line().in(read.module());
         boolean isState = !next.isEmpty();
-        String text = line.text();
-        return new Notification(
-                "",
-                0,
+        String newState = isState ? next : null;
+        boolean active = isState && (isActive(next) || leavesActive(next));
+        return read.event(
                 isState ? Notification.STATE : Notification.LOG,
-                Notification.format(read.time()),
-                read.node(),
-                read.module(),
                 line.level() == Level.C ? Notification.CRITICAL : Notification.INFO,
-                false,
-                1,
-                Digest.shorten(text, MAX_TEXT_LENGTH),
-                null,
-                new Notification.Log(
-                        line.level().name(),
-                        line.origin(),
-                        line.key(),
-                        isState ? next : null,
-                        isState && (isActive(next) || leavesActive(next))),
-                null);
+                Digest.shorten(line.text(), MAX_TEXT_LENGTH),
+                new Log(line.level().name(), line.origin(), line.key(), newState, active));
     }
 
     /** A start does not count: the state before it may be the last one before a power loss. */
@@ -115,19 +112,11 @@ public record LogPosition(long id, long micros, String state, int trigger, boole
                 trigger == Message.ALONE_REMOTE_STOP.key()
                         ? "The module stopped on %2$s. For the reason, run there: safekit why -m %3$s"
                         : "%1$s no longer receives heartbeats from %2$s.";
-        return new Notification(
-                "",
-                0,
-                failover ? Notification.FAILOVER : Notification.SECONDARY_LOST,
-                Notification.format(read.time()),
-                read.node(),
-                read.module(),
-                failover ? Notification.CRITICAL : Notification.WARNING,
-                true,
-                1,
-                text.formatted(read.module(), read.peer(), read.node()),
-                cause.formatted(read.node(), read.peer(), read.module()),
-                null,
-                null);
+        return read.event(
+                        failover ? Notification.FAILOVER : Notification.SECONDARY_LOST,
+                        failover ? Notification.CRITICAL : Notification.WARNING,
+                        text.formatted(read.module(), read.peer(), read.node()),
+                        null)
+                .because(cause.formatted(read.node(), read.peer(), read.module()));
     }
 }

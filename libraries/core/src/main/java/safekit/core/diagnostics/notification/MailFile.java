@@ -66,11 +66,9 @@ public final class MailFile {
         for (String key : values.keySet()) {
             if (!KNOWN.contains(key)) {
                 String hint = Spelling.hint(key, KNOWN);
-                warnings.add(
-                        "the unknown setting %s is ignored%s"
-                                .formatted(
-                                        ExternalText.printable(key),
-                                        hint.isEmpty() ? "" : "; " + hint));
+                String warning =
+                        "the unknown setting " + ExternalText.printable(key) + " is ignored";
+                warnings.add(hint.isEmpty() ? warning : warning + "; " + hint);
             }
         }
         return warnings;

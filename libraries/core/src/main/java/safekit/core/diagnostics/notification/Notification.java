@@ -95,7 +95,9 @@ public record Notification(
 
     /** This event at its place in the queue. */
     public Notification numbered(String newId, long position) {
-        return copy(newId, position, count);
+        return new Notification(
+                newId, position, type, time, node, module, severity, urgent, count, text, cause,
+                log, problem);
     }
 
     Notification because(String reason) {
@@ -105,13 +107,9 @@ public record Notification(
     }
 
     Notification withCount(int total) {
-        return copy(id, sequence, total);
-    }
-
-    private Notification copy(String newId, long position, int total) {
         return new Notification(
-                newId, position, type, time, node, module, severity, urgent, total, text, cause,
-                log, problem);
+                id, sequence, type, time, node, module, severity, urgent, total, text, cause, log,
+                problem);
     }
 
     /** Whether this is a failover or the loss of the secondary. */

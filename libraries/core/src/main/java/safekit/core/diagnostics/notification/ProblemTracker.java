@@ -91,12 +91,8 @@ public final class ProblemTracker {
         var unsettled = new ArrayList<String>();
         for (Observed each : observed) {
             Tracked known = gone.remove(each.key());
-            Tracked next =
-                    present(
-                            known == null
-                                    ? new Tracked(each.key(), now, "", null, false, 0)
-                                    : known.absent(0),
-                            each);
+            var fresh = new Tracked(each.key(), now, "", null, false, 0);
+            Tracked next = present(known == null ? fresh : known.absent(0), each);
             tracked.add(next);
             if (next.reporter().isEmpty()
                     && !each.problem().module().isEmpty()
@@ -125,19 +121,18 @@ public final class ProblemTracker {
         if (reported == null) {
             return stored;
         }
-        return observed.stream()
-                .filter(each -> continues(reported, each.problem()))
-                .findFirst()
-                .map(
-                        each ->
-                                new Tracked(
-                                        each.key(),
-                                        stored.since(),
-                                        stored.reporter(),
-                                        each.problem(),
-                                        stored.urgent(),
-                                        0))
-                .orElse(stored);
+        for (Observed each : observed) {
+            if (continues(reported, each.problem())) {
+                return new Tracked(
+                        each.key(),
+                        stored.since,
+                        stored.reporter,
+                        each.problem(),
+                        stored.urgent,
+                        0);
+            }
+        }
+        return stored;
     }
 
     private static boolean continues(ProblemPayload reported, ProblemPayload current) {

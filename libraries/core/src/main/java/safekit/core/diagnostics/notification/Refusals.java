@@ -31,13 +31,11 @@ public final class Refusals {
             }
         }
         Notification last = message.events().getLast();
+        String text =
+                "This target has refused a message, which was skipped; run safekit status and safekit log";
+        OffsetDateTime time = OffsetDateTime.parse(last.time());
         Notification notice =
-                Notification.of(
-                                Notification.DROPPED,
-                                "",
-                                OffsetDateTime.parse(last.time()),
-                                last.node(),
-                                "This target has refused a message, which was skipped; run safekit status and safekit log")
+                Notification.of(Notification.DROPPED, "", time, last.node(), text)
                         .numbered("refused-" + last.id(), last.sequence());
         versions.add(new Digest(List.of(notice), message.open()).limitedTo(0));
         return versions;

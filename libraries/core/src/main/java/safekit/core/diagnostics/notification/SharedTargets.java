@@ -66,18 +66,16 @@ public final class SharedTargets {
     /** The targets that a merge at this time has replaced, and that nobody has changed since. */
     public static List<String> replaced(SharedState former, SharedState current, long mergeMillis) {
         var names = new ArrayList<String>();
-        former.values()
-                .forEach(
-                        (key, value) -> {
-                            Entry now = current.entries().get(key);
-                            if (key.startsWith(TARGET)
-                                    && now != null
-                                    && now.value() != null
-                                    && !now.value().equals(value)
-                                    && now.version() <= mergeMillis) {
-                                names.add(key.substring(TARGET.length()));
-                            }
-                        });
+        for (var each : former.values().entrySet()) {
+            Entry now = current.entries().get(each.getKey());
+            if (each.getKey().startsWith(TARGET)
+                    && now != null
+                    && now.value() != null
+                    && !now.value().equals(each.getValue())
+                    && now.version() <= mergeMillis) {
+                names.add(each.getKey().substring(TARGET.length()));
+            }
+        }
         return names;
     }
 }

@@ -8,13 +8,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import safekit.core.base.ModuleState;
-import safekit.core.base.Substate;
 import safekit.core.diagnostics.problem.Language;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.ProblemCode.Trait;
 import safekit.core.diagnostics.problem.Severity;
-import safekit.core.diagnostics.status.Condition;
 import safekit.core.diagnostics.status.Member;
 import safekit.core.diagnostics.status.ProblemPayload;
 import safekit.core.diagnostics.status.StatusEvaluator;
@@ -44,15 +42,13 @@ public record StatusView(Verdict report) {
      */
     public static StatusView of(Verdict report, Set<String> peerLost) {
         List<String> alone = peerLost.stream().filter(new StatusView(report)::showsAlone).toList();
-        List<Member> members =
-                report.members().stream()
-                        .map(
-                                each ->
-                                        isOutdated(each, report.self(), alone)
-                                                ? new Member(
-                                                        each.node(), Member.NO_HEARTBEAT, List.of())
-                                                : each)
-                        .toList();
+        var members = new ArrayList<Member>();
+        for (Member each : report.members()) {
+            boolean outdated =
+                    !each.node().equals(report.self())
+                            && alone.stream().anyMatch(module -> isPaired(each, module));
+            members.add(outdated ? new Member(each.node(), Member.NO_HEARTBEAT, List.of()) : each);
+        }
         if (members.equals(report.members())) {
             return new StatusView(report);
         }
@@ -65,33 +61,20 @@ public record StatusView(Verdict report) {
         return new StatusView(StatusEvaluator.of(report.self(), members, others));
     }
 
-    private static boolean isOutdated(Member member, String self, List<String> peerLost) {
-        return !member.node().equals(self)
-                && peerLost.stream()
-                        .anyMatch(
-                                module ->
-                                        isReady(member, module, ModuleState.PRIM)
-                                                || isReady(member, module, ModuleState.SECOND));
+    private static boolean isPaired(Member member, String module) {
+        return isReady(member, module, ModuleState.PRIM)
+                || isReady(member, module, ModuleState.SECOND);
     }
 
     private static boolean isReady(Member member, String module, ModuleState state) {
-        for (Member.ConfiguredModule each : member.modules()) {
-            Condition condition = each.condition();
-            if (each.module().equals(module) && condition != null) {
-                return condition.state().state() == state
-                        && condition.state().substate() == Substate.Ready;
-            }
-        }
-        return false;
+        return member.condition(module).filter(now -> now.is(state) && now.isReady()).isPresent();
     }
 
     /** Whether the report already shows the module as ALONE Ready on this node. */
     public boolean showsAlone(String module) {
         return report.members().stream()
-                .anyMatch(
-                        each ->
-                                each.node().equals(report.self())
-                                        && isReady(each, module, ModuleState.ALONE));
+                .filter(each -> each.node().equals(report.self()))
+                .anyMatch(each -> isReady(each, module, ModuleState.ALONE));
     }
 
     List<String> reachable() {
@@ -146,10 +129,8 @@ public record StatusView(Verdict report) {
         }
         List<Problem> ofPeer =
                 report.problems().stream()
-                        .filter(
-                                each ->
-                                        each.module().equals(event.module())
-                                                && !each.node().equals(event.node()))
+                        .filter(each -> each.module().equals(event.module()))
+                        .filter(each -> !each.node().equals(event.node()))
                         .toList();
         Set<ProblemCode> stops = Set.of(ProblemCode.STOPPED, ProblemCode.STOPPED_ON_REQUEST);
         return Stream.concat(

@@ -19,4 +19,8 @@ public record Fix(Text when, String node, String command) {
     public Fix when(String key, Object... arguments) {
         return new Fix(Text.phrase(key, arguments), node, command);
     }
+
+    Fix withDefaultNode(String name) {
+        return node.isEmpty() ? new Fix(when, name, command) : this;
+    }
 }

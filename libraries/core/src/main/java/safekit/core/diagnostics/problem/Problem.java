@@ -93,6 +93,11 @@ public record Problem(
                 code, severity, subject, parameters, seconds, remedies, impact, suspension);
     }
 
+    /** Sets the only remedy to a command for any node, or for the one that reports the problem. */
+    public Problem fixedBy(String command) {
+        return fixedBy(Fix.run(command));
+    }
+
     public Problem fixedBy(Fix... steps) {
         return fixedBy(List.of(steps));
     }
@@ -101,17 +106,15 @@ public record Problem(
         return new Problem(code, severity, subject, parameters, since, steps, impact, suspension);
     }
 
+    /** Sets the only remedy to a command for the node that was named with {@link #on}. */
+    public Problem fixedOnNodeBy(String command) {
+        return fixedBy(Fix.on(node(), command));
+    }
+
     /** Fills in the reporting node, also for the remedies that name no node. */
     public Problem reportedBy(String node) {
         Problem named = node().equals(REPORTER) ? on(node) : this;
-        return named.fixedBy(
-                remedies.stream()
-                        .map(
-                                fix ->
-                                        fix.node().isEmpty()
-                                                ? new Fix(fix.when(), node, fix.command())
-                                                : fix)
-                        .toList());
+        return named.fixedBy(remedies.stream().map(fix -> fix.withDefaultNode(node)).toList());
     }
 
     /** What is wrong, as a sentence without a full stop. */

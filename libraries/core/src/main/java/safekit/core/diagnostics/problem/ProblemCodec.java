@@ -59,7 +59,7 @@ public final class ProblemCodec {
                         .in(problem.module())
                         .with(problem.severity())
                         .with(problem.impact())
-                        .fixedBy(Fix.run("safekit status")));
+                        .fixedBy("safekit status"));
     }
 
     /**

@@ -27,12 +27,10 @@ final class TypedField {
                 new ArrayList<>(
                         List.of(problem.code().name(), problem.node(), problem.subject().item()));
         words.add(Integer.toString(problem.parameters().size()));
-        problem.parameters()
-                .forEach(
-                        (name, value) -> {
-                            words.add(name);
-                            add(value, words);
-                        });
+        for (var parameter : problem.parameters().entrySet()) {
+            words.add(parameter.getKey());
+            add(parameter.getValue(), words);
+        }
         problem.remedies().forEach(fix -> add(fix.when(), words));
         return words.stream()
                 .map(word -> word.replace("%", "%25").replace(";", "%3B"))

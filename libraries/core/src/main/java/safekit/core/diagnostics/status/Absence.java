@@ -26,9 +26,8 @@ final class Absence {
                 || condition.rule().equals(StaleState.KILLED);
     }
 
-    static Problem of(
-            StatusEvaluator.Seen seen, String node, Condition condition, Severity severity) {
-        return describe(seen, node, condition).with(severity);
+    static Problem of(StatusEvaluator.Seen seen, String node, Severity severity) {
+        return describe(seen, node, seen.condition(node)).with(severity);
     }
 
     private static Problem describe(StatusEvaluator.Seen seen, String node, Condition condition) {
@@ -50,7 +49,7 @@ final class Absence {
         if (condition.state().substate() == Substate.Transient) {
             return ProblemCode.CHANGING_STATE
                     .on(node)
-                    .with("state", condition.shown())
+                    .with("state", condition.state())
                     .fixedBy(seen.fix(node, "waitstart"));
         }
         return waiting(seen, node, condition);

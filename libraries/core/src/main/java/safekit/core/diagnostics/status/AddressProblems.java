@@ -3,7 +3,6 @@ package safekit.core.diagnostics.status;
 import static safekit.core.diagnostics.problem.Text.phrase;
 
 import java.util.List;
-import safekit.core.diagnostics.problem.Fix;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Text;
@@ -21,7 +20,7 @@ public final class AddressProblems {
                 ProblemCode.NODE_ADDRESS_MISSING
                         .problem()
                         .with("reason", Absence.capital(Absence.sentence(reason)))
-                        .fixedBy(Fix.run("ip -brief address")));
+                        .fixedBy("ip -brief address"));
     }
 
     /**
@@ -37,6 +36,6 @@ public final class AddressProblems {
                 .here()
                 .with("names", Text.join(", ", names))
                 .with("effect", effect)
-                .fixedBy(Fix.run("getent hosts " + names.getFirst()));
+                .fixedBy("getent hosts " + names.getFirst());
     }
 }

@@ -4,6 +4,7 @@ import static safekit.core.diagnostics.problem.Text.phrase;
 
 import java.util.List;
 import safekit.core.config.module.application.MonitoredProcess;
+import safekit.core.diagnostics.message.CommandText;
 import safekit.core.diagnostics.problem.Fix;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
@@ -11,8 +12,6 @@ import safekit.core.diagnostics.problem.Text;
 
 /** Describes the failures of an application that its scripts, checkers and monitoring reveal. */
 public final class ApplicationProblems {
-    private static final int QUOTED_LINES = 3;
-    private static final int QUOTED_LENGTH = 400;
 
     private ApplicationProblems() {}
 
@@ -44,13 +43,7 @@ public final class ApplicationProblems {
     private static String lastLines(String output) {
         List<String> lines =
                 output.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
-        String last =
-                String.join(
-                        " / ",
-                        lines.subList(Math.max(0, lines.size() - QUOTED_LINES), lines.size()));
-        return last.length() > QUOTED_LENGTH
-                ? "..." + last.substring(last.length() - QUOTED_LENGTH)
-                : last;
+        return CommandText.tail(lines, " / ");
     }
 
     /**

@@ -1,7 +1,6 @@
 package safekit.core.diagnostics.status;
 
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.DisplayState;
@@ -136,10 +135,9 @@ public record Condition(
     /** The condition as a text for the other nodes; {@link #parse} reads it. */
     public String print() {
         String plain = why.replaceAll("\\p{Cntrl}+", " ");
-        return "state=%s %s;copy=%s;percent=%d;rule=%s;end=%s;%s%swhy=%s"
+        return "state=%s;copy=%s;percent=%d;rule=%s;end=%s;%s%swhy=%s"
                 .formatted(
-                        state.state(),
-                        state.substate(),
+                        state,
                         copy,
                         percent,
                         rule,
@@ -183,16 +181,11 @@ public record Condition(
         }
     }
 
-    boolean is(ModuleState wanted) {
+    public boolean is(ModuleState wanted) {
         return state.state() == wanted;
     }
 
-    boolean isReady() {
-        return state.substate() == Substate.Ready;
-    }
-
-    /** The state in words, such as {@code SECOND Ready}. */
-    String shown() {
-        return String.format(Locale.ROOT, "%s %s", state.state(), state.substate());
+    public boolean isReady() {
+        return state.isReady();
     }
 }

@@ -8,6 +8,7 @@ import safekit.core.diagnostics.problem.Fix;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Severity;
+import safekit.core.diagnostics.status.StatusEvaluator.ModuleVerdict;
 
 /**
  * Reports a restore that has stopped a mirror and has not finished. The module's states suggest a
@@ -26,7 +27,7 @@ public final class InterruptedRestore {
                 .in(module)
                 .about(INCOMPLETE)
                 .with("state", phrase("restore.incomplete", previousData))
-                .fixedBy(Fix.run("safekit backup restore %s -m %s".formatted(backup, module)));
+                .fixedBy("safekit backup restore %s -m %s".formatted(backup, module));
     }
 
     /** This node had not begun to replace its files, or had finished. */
@@ -36,7 +37,7 @@ public final class InterruptedRestore {
                 .in(module)
                 .about(COMPLETE)
                 .with("state", phrase("restore.complete"))
-                .fixedBy(Fix.run("safekit module start -m " + module));
+                .fixedBy("safekit module start -m " + module);
     }
 
     /** Another node has begun a restore. That is a problem only while it is unreachable. */
@@ -57,9 +58,8 @@ public final class InterruptedRestore {
         return problem.code() == ProblemCode.RESTORE_INTERRUPTED;
     }
 
-    static StatusEvaluator.ModuleVerdict correct(
-            StatusEvaluator.ModuleVerdict verdict, List<Member> members) {
-        StatusEvaluator.ModuleVerdict corrected = verdict;
+    static ModuleVerdict correct(ModuleVerdict verdict, List<Member> members) {
+        ModuleVerdict corrected = verdict;
         for (Member member : members) {
             for (Problem each : member.problems()) {
                 if (isReport(each) && each.module().equals(verdict.line().module())) {
@@ -70,15 +70,15 @@ public final class InterruptedRestore {
         return corrected;
     }
 
-    private static StatusEvaluator.ModuleVerdict correct(
-            StatusEvaluator.ModuleVerdict verdict, Problem report, List<Member> members) {
+    private static ModuleVerdict correct(
+            ModuleVerdict verdict, Problem report, List<Member> members) {
         Verdict.Line line = verdict.line();
         String node = report.node();
         boolean down = line.serving().isEmpty();
         if (report.subject().item().equals(INCOMPLETE)) {
             return !down || isNewerElsewhere(report, members)
                     ? resyncing(verdict, report)
-                    : new StatusEvaluator.ModuleVerdict(incompleteOn(node, line), List.of(report));
+                    : new ModuleVerdict(line.unsafe("incomplete on " + node), List.of(report));
         }
         var problems = new ArrayList<>(verdict.problems());
         if (down && report.subject().item().equals(COMPLETE)) {
@@ -88,43 +88,25 @@ public final class InterruptedRestore {
                 && members.stream().anyMatch(it -> it.node().equals(node) && it.isSilent())) {
             problems.addFirst(report.with(Severity.CRITICAL));
         }
-        return new StatusEvaluator.ModuleVerdict(line, problems);
+        return new ModuleVerdict(line, problems);
     }
 
     /** The other node has been made primary meanwhile, so its data counts. */
-    private static StatusEvaluator.ModuleVerdict resyncing(
-            StatusEvaluator.ModuleVerdict verdict, Problem report) {
+    private static ModuleVerdict resyncing(ModuleVerdict verdict, Problem report) {
         boolean down = verdict.line().serving().isEmpty();
         var problems = new ArrayList<>(verdict.problems());
         problems.removeIf(each -> !down && each.node().equals(report.node()));
+        Fix resync = Fix.on(report.node(), "safekit second fullsync -m " + report.module());
         problems.add(
                 report.with(down ? Severity.CRITICAL : Severity.WARNING)
-                        .fixedBy(
-                                Fix.on(
-                                                report.node(),
-                                                "safekit second fullsync -m " + report.module())
-                                        .when("when.peerPrimary")));
-        return new StatusEvaluator.ModuleVerdict(verdict.line(), problems);
+                        .fixedBy(resync.when("when.peerPrimary")));
+        return new ModuleVerdict(verdict.line(), problems);
     }
 
     private static boolean isNewerElsewhere(Problem report, List<Member> members) {
         return members.stream()
                 .filter(member -> !member.node().equals(report.node()))
-                .flatMap(member -> member.modules().stream())
-                .filter(each -> each.module().equals(report.module()))
-                .map(Member.ConfiguredModule::condition)
-                .anyMatch(each -> each != null && each.copy() == Condition.Copy.GOOD);
-    }
-
-    private static Verdict.Line incompleteOn(String node, Verdict.Line line) {
-        return new Verdict.Line(
-                line.module(),
-                line.mode(),
-                line.serving(),
-                line.known(),
-                "incomplete on " + node,
-                false,
-                line.commit(),
-                line.protection());
+                .flatMap(member -> member.condition(report.module()).stream())
+                .anyMatch(each -> each.copy() == Condition.Copy.GOOD);
     }
 }

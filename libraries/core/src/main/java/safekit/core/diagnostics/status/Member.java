@@ -3,6 +3,7 @@ package safekit.core.diagnostics.status;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.service.Mode;
 import safekit.core.diagnostics.problem.Impact;
@@ -46,26 +47,21 @@ public record Member(
 
     /** Whether the node reports a problem of this module with this impact. */
     boolean reports(String module, Impact impact) {
-        return problems.stream()
-                .anyMatch(each -> each.impact() == impact && each.module().equals(module));
+        return problemsOf(module).anyMatch(each -> each.impact() == impact);
     }
 
     /**
      * Whether the node reports a failed script, checker or process that has stopped this module.
      */
     boolean reportsFailure(String module) {
-        return problems.stream()
-                .anyMatch(
-                        each ->
-                                each.code().is(ProblemCode.Trait.CAUSE)
-                                        && each.impact() == Impact.NONE
-                                        && each.module().equals(module));
+        return problemsOf(module)
+                .filter(each -> each.code().is(ProblemCode.Trait.CAUSE))
+                .anyMatch(each -> each.impact() == Impact.NONE);
     }
 
     /** What an administrator has done that keeps this node from taking the module over. */
     Optional<Text> whyFailoverIsOff(String module) {
-        return problems.stream()
-                .filter(each -> each.module().equals(module))
+        return problemsOf(module)
                 .map(Problem::suspension)
                 .filter(Objects::nonNull)
                 .flatMap(each -> each.whyFailoverIsOff().stream())
@@ -75,6 +71,19 @@ public record Member(
     /** Whether the module is configured on the node, as far as is known. */
     boolean has(String module) {
         return modules.stream().anyMatch(each -> each.module().equals(module));
+    }
+
+    /** Empty if the node lacks the module or does not report its condition. */
+    public Optional<Condition> condition(String module) {
+        return modules.stream()
+                .filter(each -> each.module().equals(module))
+                .map(ConfiguredModule::condition)
+                .filter(Objects::nonNull)
+                .findFirst();
+    }
+
+    private Stream<Problem> problemsOf(String module) {
+        return problems.stream().filter(each -> each.module().equals(module));
     }
 
     public boolean isSilent() {

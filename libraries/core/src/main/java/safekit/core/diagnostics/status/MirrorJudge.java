@@ -4,7 +4,6 @@ import static safekit.core.diagnostics.problem.Text.phrase;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.diagnostics.problem.Fix;
@@ -27,21 +26,11 @@ final class MirrorJudge {
     MirrorJudge(StatusEvaluator.Seen seen) {
         this.seen = seen;
         // PRIM needs a secondary. Beside ALONE, it is the last report of a node that was just lost.
-        boolean alone = !nodes(each -> each.is(ModuleState.ALONE)).isEmpty();
+        boolean alone = !seen.nodes(each -> each.is(ModuleState.ALONE)).isEmpty();
         this.serving =
-                nodes(each -> alone ? each.is(ModuleState.ALONE) : each.state().state().serves());
-        this.replicated = !nodes(each -> each.copy() != Copy.NONE).isEmpty();
-    }
-
-    private interface Question {
-        boolean isTrue(Condition condition);
-    }
-
-    private List<String> nodes(Question question) {
-        return seen.conditions().entrySet().stream()
-                .filter(each -> question.isTrue(each.getValue()))
-                .map(Map.Entry::getKey)
-                .toList();
+                seen.nodes(
+                        each -> alone ? each.is(ModuleState.ALONE) : each.state().state().serves());
+        this.replicated = !seen.nodes(each -> each.copy() != Copy.NONE).isEmpty();
     }
 
     StatusEvaluator.ModuleVerdict judge() {
@@ -59,7 +48,7 @@ final class MirrorJudge {
         }
         Absence.mute(seen, problems);
         var protection = new ProtectionJudge(seen.module(), seen.conditions());
-        if (nodes(ProtectionWait::applies).isEmpty()) {
+        if (seen.nodes(ProtectionWait::applies).isEmpty()) {
             problems.addAll(protection.problems());
         }
         var line =
@@ -70,14 +59,14 @@ final class MirrorJudge {
                         seen.isComplete(),
                         replicated ? data : "not replicated",
                         safe || !replicated,
-                        serving.size() == 1 ? condition(serving.getFirst()).commit() : null,
+                        serving.size() == 1 ? seen.condition(serving.getFirst()).commit() : null,
                         protection.summary());
         return new StatusEvaluator.ModuleVerdict(line, problems);
     }
 
     /** With {@code commit="sync"}, the secondary may lack changes that were not synced. */
     private String safeData(String node) {
-        CommitState commit = condition(node).commit();
+        CommitState commit = seen.condition(node).commit();
         return commit != null && commit.isSync() ? "synced data " + SAFE : SAFE;
     }
 
@@ -92,12 +81,12 @@ final class MirrorJudge {
 
     /** Judges a mirror that one node serves. Returns true when the other node has the same data. */
     private boolean served(String server) {
-        Condition there = condition(server);
+        Condition there = seen.condition(server);
         List<String> others = new ArrayList<>(seen.conditions().keySet());
         others.remove(server);
         boolean safe = false;
         for (String other : others) {
-            Condition condition = condition(other);
+            Condition condition = seen.condition(other);
             if (condition.is(ModuleState.SECOND) && condition.isReady()) {
                 safe = there.is(ModuleState.PRIM);
                 if (!safe) {
@@ -110,11 +99,11 @@ final class MirrorJudge {
             } else if (condition.rule().equals("degraded_server")) {
                 problems.add(degraded(server));
             } else if (!Absence.explainsItself(condition)) {
-                problems.add(Absence.of(seen, other, condition, Severity.WARNING));
+                problems.add(Absence.of(seen, other, Severity.WARNING));
             }
         }
         if (!there.isReady()) {
-            problems.add(Absence.of(seen, server, there, Severity.WARNING));
+            problems.add(Absence.of(seen, server, Severity.WARNING));
         }
         if (others.isEmpty() && seen.mute().isEmpty()) {
             safe = there.is(ModuleState.PRIM) && there.isReady();
@@ -134,13 +123,10 @@ final class MirrorJudge {
     }
 
     private Problem copied(String node, Condition condition) {
+        int percent = condition.percent();
         return ProblemCode.RESYNCING
                 .on(node)
-                .with(
-                        "progress",
-                        condition.percent() < 0
-                                ? Text.empty()
-                                : phrase("percent", condition.percent()))
+                .with("progress", percent < 0 ? Text.empty() : phrase("percent", percent))
                 .fixedBy(seen.fix(node, "waitstate SECOND"));
     }
 
@@ -163,10 +149,8 @@ final class MirrorJudge {
         }
         var steps = new ArrayList<Fix>();
         for (String other : seen.lacking()) {
-            Fix export =
-                    Fix.on(
-                            server,
-                            "safekit -H %s,%s -E %s".formatted(server, other, seen.module()));
+            String command = "safekit -H %s,%s -E %s".formatted(server, other, seen.module());
+            Fix export = Fix.on(server, command);
             steps.add(seen.lacking().size() > 1 ? export.when("when.peerIs", other) : export);
             steps.add(seen.fix(other, "second"));
         }
@@ -174,8 +158,8 @@ final class MirrorJudge {
     }
 
     private String copying(String server) {
-        for (String node : nodes(each -> each.is(ModuleState.SECOND))) {
-            int percent = condition(node).percent();
+        for (String node : seen.nodes(each -> each.is(ModuleState.SECOND))) {
+            int percent = seen.condition(node).percent();
             return "being copied to " + node + (percent < 0 ? "" : ", " + percent + " %");
         }
         return "on " + server + " only";
@@ -184,23 +168,20 @@ final class MirrorJudge {
     // ---- no node serves
 
     private String nobodyServes() {
-        List<String> blocked = nodes(Condition::hasObstacle);
+        List<String> blocked = seen.nodes(Condition::hasObstacle);
         if (!blocked.isEmpty()) {
             // That node keeps its role, so a secondary is not about to take over.
-            blocked.forEach(
-                    node ->
-                            problems.add(
-                                    Absence.of(seen, node, condition(node), Severity.CRITICAL)));
+            blocked.forEach(node -> problems.add(Absence.of(seen, node, Severity.CRITICAL)));
             return "on " + blocked.getFirst();
         }
-        List<String> seconds = nodes(each -> each.is(ModuleState.SECOND));
+        List<String> seconds = seen.nodes(each -> each.is(ModuleState.SECOND));
         if (!seconds.isEmpty() && !(seen.silent().isEmpty() && seen.mute().isEmpty())) {
             problems.add(
                     ProblemCode.PRIMARY_UNKNOWN
                             .on(seconds.getFirst())
                             .about(seen.lostPeer())
                             .fixedBy(seen.fix(seconds.getFirst(), "state -v")));
-            return condition(seconds.getFirst()).isReady()
+            return seen.condition(seconds.getFirst()).isReady()
                     ? safeData(seconds.getFirst())
                     : "being copied";
         }
@@ -211,17 +192,18 @@ final class MirrorJudge {
                             .fixedBy(seen.fix(seconds.getFirst(), "waitstate ALONE")));
             return "on " + seconds.getFirst();
         }
-        List<String> stopped = nodes(each -> each.is(ModuleState.STOP));
+        List<String> stopped = seen.nodes(each -> each.is(ModuleState.STOP));
         boolean all = stopped.size() == seen.conditions().size();
-        boolean meant = all && !nodes(each -> Absence.isMeant(each.end())).isEmpty();
-        List<String> newest = nodes(each -> each.copy() == Copy.GOOD);
+        boolean meant = all && !seen.nodes(each -> Absence.isMeant(each.end())).isEmpty();
+        List<String> newest = seen.nodes(each -> each.copy() == Copy.GOOD);
         if (!seen.conditions().isEmpty()) {
             Problem advice = noPrimary(meant ? Severity.WARNING : Severity.CRITICAL, newest, all);
             problems.add(advice);
             refusedStarts(advice);
         }
         boolean same =
-                seen.conditions().size() > 1 && nodes(each -> each.copy() != Copy.SAME).isEmpty();
+                seen.conditions().size() > 1
+                        && seen.nodes(each -> each.copy() != Copy.SAME).isEmpty();
         return same
                 ? SAFE
                 : newest.size() == 1
@@ -231,8 +213,8 @@ final class MirrorJudge {
 
     /** Reports each refused start whose reason the advice does not give already. */
     private void refusedStarts(Problem advice) {
-        for (String node : nodes(each -> each.rule().equals(Condition.START_REFUSED))) {
-            Problem refusal = Absence.of(seen, node, condition(node), Severity.WARNING);
+        for (String node : seen.nodes(each -> each.rule().equals(Condition.START_REFUSED))) {
+            Problem refusal = Absence.of(seen, node, Severity.WARNING);
             if (!advice.parameters().values().containsAll(refusal.parameters().values())) {
                 problems.add(refusal);
             }
@@ -245,14 +227,14 @@ final class MirrorJudge {
     }
 
     private boolean isNew() {
-        return nodes(each -> each.copy() != Copy.NEW).isEmpty();
+        return seen.nodes(each -> each.copy() != Copy.NEW).isEmpty();
     }
 
     private Problem noPrimary(Severity severity, List<String> newest, boolean allStopped) {
-        List<String> moving = nodes(each -> each.state().substate() == Substate.Transient);
+        List<String> moving = seen.nodes(each -> each.state().substate() == Substate.Transient);
         if (!moving.isEmpty()) {
             String node = moving.getFirst();
-            return Absence.of(seen, node, condition(node), severity);
+            return Absence.of(seen, node, severity);
         }
         return whyNoPrimary(newest, allStopped).with(severity).with("outage", outage());
     }
@@ -261,26 +243,26 @@ final class MirrorJudge {
         if (replicated && isNew()) {
             return first();
         }
-        if (newest.size() == 1 && condition(newest.getFirst()).is(ModuleState.STOP)) {
+        if (newest.size() == 1 && seen.condition(newest.getFirst()).is(ModuleState.STOP)) {
             return stopped(newest)
                     .on(newest.getFirst())
                     .with("state", phrase("outage.newestStopped", newest.getFirst()))
                     .with("order", phrase("outage.startOrder"));
         }
         if (allStopped) {
-            return stopped(nodes(_ -> true)).with("state", phrase("outage.stopped"));
+            return stopped(seen.nodes(_ -> true)).with("state", phrase("outage.stopped"));
         }
-        return newest.size() > 1 && nodes(each -> each.rule().equals(OLD_DATA)).equals(newest)
+        return newest.size() > 1 && seen.nodes(each -> each.rule().equals(OLD_DATA)).equals(newest)
                 ? twoVersions(newest)
                 : waiting();
     }
 
     private Problem stopped(List<String> toStart) {
-        boolean requested = nodes(each -> !Absence.isRequested(each)).isEmpty();
+        boolean requested = seen.nodes(each -> !Absence.isRequested(each)).isEmpty();
         String first = toStart.getFirst();
         return (requested ? ProblemCode.MIRROR_STOPPED_ON_REQUEST : ProblemCode.MIRROR_STOPPED)
                 .problem()
-                .with("reason", Absence.stopReason(seen, first, condition(first)))
+                .with("reason", Absence.stopReason(seen, first, seen.condition(first)))
                 .fixedBy(toStart.stream().map(node -> seen.fix(node, "start")).toList());
     }
 
@@ -298,7 +280,7 @@ final class MirrorJudge {
     /** Reports that no node was ever primary, so a person must say where the right data is. */
     private Problem first() {
         List<Fix> steps =
-                nodes(each -> each.is(ModuleState.STOP)).isEmpty()
+                seen.nodes(each -> each.is(ModuleState.STOP)).isEmpty()
                         ? List.of(seen.fix("", "stop").when("when.rightData"), seen.fix("", "prim"))
                         : List.of(
                                 seen.fix("", "prim").when("when.rightData"),
@@ -307,15 +289,15 @@ final class MirrorJudge {
     }
 
     private Problem waiting() {
-        List<String> refused = nodes(ProtectionWait::applies);
+        List<String> refused = seen.nodes(ProtectionWait::applies);
         if (!refused.isEmpty()) {
             String first = refused.getFirst();
-            return new ProtectionWait(seen, first, condition(first)).describe();
+            return new ProtectionWait(seen, first, seen.condition(first)).describe();
         }
-        String node = nodes(each -> each.is(ModuleState.WAIT)).getFirst();
-        Condition condition = condition(node);
+        String node = seen.nodes(each -> each.is(ModuleState.WAIT)).getFirst();
+        Condition condition = seen.condition(node);
         List<String> absent = new ArrayList<>(seen.silent());
-        absent.addAll(nodes(each -> each.is(ModuleState.STOP)));
+        absent.addAll(seen.nodes(each -> each.is(ModuleState.STOP)));
         if (condition.rule().equals(OLD_DATA) && !absent.isEmpty()) {
             String other = String.join(", ", absent);
             Text failoverOff = seen.failoverOff().get(node);
@@ -338,13 +320,5 @@ final class MirrorJudge {
                     .fixedBy(steps);
         }
         return Absence.waiting(seen, node, condition);
-    }
-
-    private Condition condition(String node) {
-        Condition known = seen.conditions().get(node);
-        if (known == null) {
-            throw new IllegalStateException("nothing is known of " + node);
-        }
-        return known;
     }
 }

@@ -106,20 +106,17 @@ public final class ProtectionJudge {
     private Problem arbiterDown(String node, Text affected) {
         String arbiter = state(node).arbiter();
         boolean isBucket = BucketUrl.isMeant(arbiter);
-        var steps =
-                new ArrayList<>(
-                        List.of(isBucket ? fix(node, "log") : Fix.on(arbiter, "safekit status")));
+        var steps = new ArrayList<Fix>();
+        steps.add(isBucket ? fix(node, "log") : Fix.on(arbiter, "safekit status"));
         if (states.size() == 2) {
             steps.add(fix(node, "arbiter remove").when("when.arbiterLost", arbiter));
         }
+        Text advice =
+                isBucket ? phrase("arbiter.checkBucket") : phrase("arbiter.checkNode", arbiter);
         return problem(ProblemCode.ARBITER_UNREACHABLE)
                 .about(arbiter)
                 .with("nodes", affected)
-                .with(
-                        "advice",
-                        isBucket
-                                ? phrase("arbiter.checkBucket")
-                                : phrase("arbiter.checkNode", arbiter))
+                .with("advice", advice)
                 .fixedBy(steps);
     }
 

@@ -4,7 +4,6 @@ import static safekit.core.diagnostics.problem.Text.phrase;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import safekit.core.diagnostics.problem.Fix;
 import safekit.core.diagnostics.problem.Problem;
@@ -29,11 +28,7 @@ public final class QuarantineProblems {
     public static List<Problem> of(String module, SortedMap<String, QuarantineReason> open) {
         var problems = new ArrayList<Problem>();
         for (QuarantineReason reason : QuarantineReason.values()) {
-            List<String> ids =
-                    open.entrySet().stream()
-                            .filter(each -> each.getValue() == reason)
-                            .map(Map.Entry::getKey)
-                            .toList();
+            List<String> ids = open.keySet().stream().filter(id -> open.get(id) == reason).toList();
             if (!ids.isEmpty()) {
                 problems.add(problem(module, reason, ids));
             }
@@ -50,17 +45,14 @@ public final class QuarantineProblems {
                     case FIRST_RESYNC -> phrase("quarantine.first", Problem.REPORTER);
                 };
         String arguments = ids.getFirst() + " -m " + module;
+        Text others = ids.size() > 1 ? phrase("quarantine.count", ids.size()) : Text.empty();
         Problem problem =
                 ProblemCode.QUARANTINE
                         .here()
                         .in(module)
                         .about(ids.getFirst())
                         .with("files", files)
-                        .with(
-                                "others",
-                                ids.size() > 1
-                                        ? phrase("quarantine.count", ids.size())
-                                        : Text.empty())
+                        .with("others", others)
                         .fixedBy(
                                 Fix.run("safekit quarantine show " + arguments),
                                 Fix.run("safekit quarantine acknowledge " + arguments)

@@ -1,7 +1,6 @@
 package safekit.core.diagnostics.status;
 
 import java.util.List;
-import java.util.Objects;
 import safekit.core.base.ModuleState;
 import safekit.core.diagnostics.status.Member.ConfiguredModule;
 
@@ -32,10 +31,7 @@ final class ResyncPercent {
     /** A primary of an older version may report the 100 % of its previous resync. */
     private static int measured(String module, List<Member> members) {
         return members.stream()
-                .flatMap(member -> member.modules().stream())
-                .filter(each -> each.module().equals(module))
-                .map(ConfiguredModule::condition)
-                .filter(Objects::nonNull)
+                .flatMap(member -> member.condition(module).stream())
                 .filter(each -> each.state().state().serves() && each.percent() < 100)
                 .mapToInt(Condition::percent)
                 .max()

@@ -8,7 +8,6 @@ import java.util.function.UnaryOperator;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
-import safekit.core.diagnostics.problem.Fix;
 import safekit.core.diagnostics.problem.Impact;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
@@ -44,22 +43,19 @@ public final class StaleState {
         }
         Settings settings = state.settings();
         long remaining = Duration.ofNanos(settings.takeoverNanos()).minus(silence).toSeconds();
+        long timeout = Duration.ofNanos(settings.lossNanos()).toSeconds();
         Problem problem =
                 state.wouldTakeOver()
                         ? ProblemCode.FAILOVER_PENDING
                                 .here()
                                 .with("remaining", Math.max(0, remaining))
-                        : ProblemCode.HEARTBEAT_MISSING
-                                .here()
-                                .with(
-                                        "timeout",
-                                        Duration.ofNanos(settings.lossNanos()).toSeconds());
+                        : ProblemCode.HEARTBEAT_MISSING.here().with("timeout", timeout);
         return List.of(
                 problem.in(module)
                         .about(settings.peerName())
                         .with("seconds", silence.toSeconds())
                         .with(settings.replicated() ? Impact.NOT_REPLICATED : Impact.NONE)
-                        .fixedBy(Fix.run("safekit state -v -m " + module)));
+                        .fixedBy("safekit state -v -m " + module));
     }
 
     /** The heartbeat networks that are down while the peer is heard on another one. */
@@ -71,15 +67,10 @@ public final class StaleState {
                 || networks.stream().noneMatch(state::hearsOn)) {
             return List.of();
         }
+        Problem down = ProblemCode.HEARTBEAT_DOWN.problem().in(module).fixedBy("ip -brief link");
         return networks.stream()
                 .filter(ident -> resources.apply("heartbeat." + ident).equals(Resources.DOWN))
-                .map(
-                        ident ->
-                                ProblemCode.HEARTBEAT_DOWN
-                                        .problem()
-                                        .in(module)
-                                        .about(ident)
-                                        .fixedBy(Fix.run("ip -brief link")))
+                .map(down::about)
                 .toList();
     }
 
@@ -97,7 +88,7 @@ public final class StaleState {
                 .with("seconds", silence.toSeconds())
                 .with("outlook", killed ? phrase("process.killed") : phrase("process.stale"))
                 .with(last.copy() == Condition.Copy.NONE ? Impact.NONE : Impact.NOT_REPLICATED)
-                .fixedBy(Fix.run("dmesg | tail -n 20"));
+                .fixedBy("dmesg | tail -n 20");
     }
 
     /** The condition of a module whose process was killed and has not exited yet. */

@@ -7,7 +7,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.service.Mode;
 import safekit.core.diagnostics.problem.Fix;
@@ -52,6 +54,15 @@ public final class StatusEvaluator {
 
         boolean isComplete() {
             return silent.isEmpty() && mute.isEmpty();
+        }
+
+        Condition condition(String node) {
+            return Objects.requireNonNull(conditions.get(node), node);
+        }
+
+        /** The nodes whose condition passes the test. */
+        List<String> nodes(Predicate<Condition> test) {
+            return conditions.keySet().stream().filter(node -> test.test(condition(node))).toList();
         }
 
         /** A command for this module. */
@@ -125,7 +136,7 @@ public final class StatusEvaluator {
                 edited
                         ? ProblemCode.CLUSTER_NOT_APPLIED
                                 .problem()
-                                .fixedBy(Fix.run("safekit cluster config"))
+                                .fixedBy("safekit cluster config")
                         : ProblemCode.NO_CLUSTER
                                 .problem()
                                 .fixedBy(
@@ -146,7 +157,7 @@ public final class StatusEvaluator {
                         ProblemCode.NODE_UNREACHABLE
                                 .on(member.node())
                                 .with("detail", detail)
-                                .fixedBy(Fix.on(member.node(), "safekit status")));
+                                .fixedOnNodeBy("safekit status"));
             }
         }
     }
@@ -158,14 +169,14 @@ public final class StatusEvaluator {
         }
         boolean heard = members.stream().anyMatch(each -> each.node().equals(self));
         if (all.isEmpty() && heard) {
-            problems.add(ProblemCode.NO_MODULE.problem().fixedBy(Fix.run("safekit init")));
+            problems.add(ProblemCode.NO_MODULE.problem().fixedBy("safekit init"));
         }
         all.forEach(
                 (module, mode) -> {
                     Seen seen = seen(module, mode);
                     ModuleVerdict verdict =
                             mode == Mode.MIRROR ? new MirrorJudge(seen).judge() : farm(seen);
-                    verdict = MissingData.correct(verdict, members);
+                    verdict = withMissingVolumes(verdict);
                     verdict = InterruptedRestore.correct(verdict, members);
                     lines.add(corrected(verdict.line()));
                     verdict.problems().forEach(each -> problems.add(each.in(module)));
@@ -208,27 +219,58 @@ public final class StatusEvaluator {
                 && line.known()) {
             problems.add(ProblemCode.APPLICATION_DOWN.problem().in(line.module()));
         }
-        String data = interrupted && line.safe() ? "not safe" : line.data();
-        return new Verdict.Line(
-                line.module(),
-                line.mode(),
-                serving,
-                line.known(),
-                data,
-                line.safe() && !interrupted,
-                line.commit(),
-                line.protection());
+        return (interrupted && line.safe() ? line.unsafe("not safe") : line).withServing(serving);
+    }
+
+    /**
+     * Corrects the verdict on a mirror whose data volume is missing on some nodes. The verdict
+     * rests on what those nodes have stored about their data, so its advice would start, promote or
+     * give up a node that only needs its volume mounted.
+     */
+    private ModuleVerdict withMissingVolumes(ModuleVerdict verdict) {
+        Verdict.Line line = verdict.line();
+        List<String> affected =
+                members.stream()
+                        .filter(it -> it.reports(line.module(), Impact.DATA_MISSING))
+                        .map(Member::node)
+                        .toList();
+        if (affected.isEmpty()) {
+            return verdict;
+        }
+        String nodes = String.join(" and ", affected);
+        var corrected = new ArrayList<Problem>();
+        for (Problem problem : verdict.problems()) {
+            if (problem.remedies().stream().noneMatch(step -> concerns(step, affected))) {
+                corrected.add(problem);
+            } else if (line.serving().isEmpty()) {
+                corrected.add(
+                        ProblemCode.WAITING_FOR_VOLUME
+                                .problem()
+                                .with(problem.severity())
+                                .with("nodes", Text.and(affected)));
+            }
+        }
+        String data = line.serving().isEmpty() ? "volume missing on " + nodes : line.data();
+        return new ModuleVerdict(line.unsafe(data), corrected);
+    }
+
+    /** A step without a node leaves the choice of the node to the administrator. */
+    private static boolean concerns(Fix step, List<String> affected) {
+        return step.node().isEmpty() || affected.contains(step.node());
     }
 
     private Seen seen(String module, Mode mode) {
         var conditions = new LinkedHashMap<String, Condition>();
         var silent = new ArrayList<String>();
         var mute = new ArrayList<String>();
+        var lacking = new ArrayList<String>();
         var failoverOff = new TreeMap<String, Text>();
         for (Member member : members) {
             member.whyFailoverIsOff(module).ifPresent(why -> failoverOff.put(member.node(), why));
             if (member.isSilent()) {
                 silent.add(member.node());
+            } else if (!member.has(module)) {
+                lacking.add(member.node());
             }
             for (Member.ConfiguredModule known : member.modules()) {
                 @Nullable Condition condition = known.condition();
@@ -239,12 +281,7 @@ public final class StatusEvaluator {
                 }
             }
         }
-        var lacking = new ArrayList<>(members.stream().map(Member::node).toList());
-        lacking.removeIf(
-                node ->
-                        conditions.containsKey(node)
-                                || silent.contains(node)
-                                || mute.contains(node));
+
         // An arbiter never runs the module, whether it is reachable or not.
         for (Condition condition : conditions.values()) {
             ProtectionState protection = condition.protection();
@@ -272,45 +309,22 @@ public final class StatusEvaluator {
 
     /** Judges a farm or a light module. It is the same on each node and has no data. */
     private ModuleVerdict farm(Seen seen) {
-        var serving = new ArrayList<String>();
+        List<String> serving = seen.nodes(each -> each.state().state().serves() && each.isReady());
         var found = new ArrayList<Problem>();
-        seen.conditions()
-                .forEach(
-                        (node, condition) -> {
-                            if (condition.state().state().serves() && condition.isReady()) {
-                                serving.add(node);
-                            }
-                        });
         boolean ordered =
                 seen.conditions().values().stream().allMatch(each -> Absence.isMeant(each.end()));
         boolean down = serving.isEmpty() && !ordered && seen.mute().isEmpty();
-        seen.conditions()
-                .forEach(
-                        (node, condition) -> {
-                            boolean drained =
-                                    condition.end() == Condition.End.ORDERED
-                                            && isDrained(node)
-                                            && !serving.isEmpty();
-                            if (!serving.contains(node) && !drained) {
-                                found.add(
-                                        Absence.of(
-                                                seen,
-                                                node,
-                                                condition,
-                                                down ? Severity.CRITICAL : Severity.WARNING));
-                            }
-                        });
+        for (String node : seen.conditions().keySet()) {
+            boolean stopped = seen.condition(node).end() == Condition.End.ORDERED;
+            boolean drained = stopped && isDrained(node) && !serving.isEmpty();
+            if (!serving.contains(node) && !drained) {
+                found.add(Absence.of(seen, node, down ? Severity.CRITICAL : Severity.WARNING));
+            }
+        }
         Absence.mute(seen, found);
+        boolean known = seen.isComplete();
         var line =
-                new Verdict.Line(
-                        seen.module(),
-                        seen.mode(),
-                        serving,
-                        seen.isComplete(),
-                        "-",
-                        true,
-                        null,
-                        null);
+                new Verdict.Line(seen.module(), seen.mode(), serving, known, "-", true, null, null);
         return new ModuleVerdict(line, found);
     }
 }

@@ -56,13 +56,8 @@ public record StatusText(String self, List<Line> modules, List<ProblemPayload> p
         headline.forEach(line -> text.add(isNotice(problem) ? line : paint.apply(severity, line)));
         wrap(INDENT, problem.cause(), text);
         problem.steps().forEach(step -> step(step, text));
-        text.add(
-                INDENT
-                        + "[%s, %s; manual: %s]"
-                                .formatted(
-                                        problem.code(),
-                                        problem.severity(),
-                                        ProblemCode.MANUAL_PAGE));
+        String label = problem.code() + ", " + problem.severity();
+        text.add(INDENT + "[%s; manual: %s]".formatted(label, ProblemCode.MANUAL_PAGE));
     }
 
     private static boolean isNotice(ProblemPayload problem) {
@@ -79,17 +74,12 @@ public record StatusText(String self, List<Line> modules, List<ProblemPayload> p
         for (Line line : modules) {
             String served = column.formatted(served(line));
             Severity safety = line.safe() ? Severity.NOTICE : Severity.WARNING;
+            String nodes =
+                    line.serving().isEmpty() ? paint.apply(Severity.WARNING, served) : served;
+            String data =
+                    line.mode() == Mode.MIRROR ? paint.apply(safety, line.data()) : line.data();
             table.add(
-                    row.formatted(
-                                    line.module(),
-                                    line.mode().word(),
-                                    line.serving().isEmpty()
-                                            ? paint.apply(Severity.WARNING, served)
-                                            : served,
-                                    line.mode() == Mode.MIRROR
-                                            ? paint.apply(safety, line.data())
-                                            : line.data())
-                            .stripTrailing());
+                    row.formatted(line.module(), line.mode().word(), nodes, data).stripTrailing());
         }
         return table;
     }

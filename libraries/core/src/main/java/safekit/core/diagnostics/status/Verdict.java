@@ -54,6 +54,15 @@ public record Verdict(
         public Line {
             serving = List.copyOf(serving);
         }
+
+        Line withServing(List<String> nodes) {
+            return new Line(module, mode, nodes, known, data, safe, commit, protection);
+        }
+
+        /** This line with data that is not safe, described by these words. */
+        Line unsafe(String words) {
+            return new Line(module, mode, serving, known, words, false, commit, protection);
+        }
     }
 
     static Verdict of(String self, List<Member> members, List<Line> modules, List<Problem> found) {
@@ -88,13 +97,11 @@ public record Verdict(
     public Verdict after(List<Problem> earlier, long nowSeconds) {
         var since = new HashMap<String, Long>();
         earlier.forEach(each -> since.put(each.id(), each.since()));
-        return new Verdict(
-                self,
-                members,
-                modules,
+        List<Problem> dated =
                 problems.stream()
                         .map(each -> each.seenSince(since.getOrDefault(each.id(), nowSeconds)))
-                        .toList());
+                        .toList();
+        return new Verdict(self, members, modules, dated);
     }
 
     /** The root cause, if this problem is the consequence of another. */
@@ -142,10 +149,8 @@ public record Verdict(
 
     /** The output of {@code safekit status}, without colors. */
     public List<String> text() {
-        return new StatusText(
-                        self,
-                        modules,
-                        problems.stream().map(each -> ProblemPayload.of(each, this)).toList())
-                .lines((_, words) -> words);
+        List<ProblemPayload> payloads =
+                problems.stream().map(each -> ProblemPayload.of(each, this)).toList();
+        return new StatusText(self, modules, payloads).lines((_, words) -> words);
     }
 }

@@ -3,11 +3,10 @@ package safekit.core.diagnostics.support;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
+import safekit.core.diagnostics.message.CommandText;
 
 /** Turns the output of a failed fence agent into one line for the module log. */
 public final class AgentOutput {
-    private static final int MAX_LINES = 3;
-    private static final int MAX_LENGTH = 400;
 
     /**
      * Timestamps and the addresses of Python objects. Without them, the same failure has the same
@@ -36,12 +35,7 @@ public final class AgentOutput {
                         .map(line -> line.replaceAll("\\p{Cc}", " ").strip())
                         .filter(line -> !line.isEmpty() && !line.endsWith("'-h' for usage"))
                         .toList();
-        String last =
-                String.join(
-                        "; ", lines.subList(Math.max(0, lines.size() - MAX_LINES), lines.size()));
-        if (last.length() > MAX_LENGTH) {
-            return "..." + last.substring(last.length() - MAX_LENGTH);
-        }
+        String last = CommandText.tail(lines, "; ");
         return last.isEmpty() ? "no output" : last;
     }
 }

@@ -84,7 +84,8 @@ public final class Redactor {
                 .replaceAll(found -> escapes.formatHex(found.group().getBytes(UTF_8)));
     }
 
-    private static String unescapeXml(String text) {
+    /** Replaces the five predefined entities of XML. */
+    public static String unescapeXml(String text) {
         return text.replace("&lt;", "<")
                 .replace("&gt;", ">")
                 .replace("&quot;", "\"")

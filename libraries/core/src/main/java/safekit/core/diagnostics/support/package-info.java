@@ -1,6 +1,5 @@
 /**
- * The text of dumps and snapshots. {@link safekit.core.diagnostics.support.SecretPatterns} finds
- * passwords and keys, {@link safekit.core.diagnostics.support.Redactor} masks them, and {@link
- * safekit.core.diagnostics.support.Csv} writes tables.
+ * The text of dumps and snapshots. {@link SecretPatterns} finds passwords and keys, {@link
+ * Redactor} masks them, and {@link Csv} writes tables.
  */
 package safekit.core.diagnostics.support;

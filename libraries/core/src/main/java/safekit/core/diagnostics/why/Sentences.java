@@ -1,7 +1,5 @@
 package safekit.core.diagnostics.why;
 
-import static java.util.Map.entry;
-
 import java.util.Arrays;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -13,63 +11,10 @@ import safekit.core.diagnostics.message.Message;
 
 /** Turns lines of the module log into plain sentences. */
 final class Sentences {
-    /**
-     * The sentence for each message. {@code $1} stands for the value in the first place of the
-     * message.
-     */
-    private static final Map<Message, String> TOLD =
-            Map.ofEntries(
-                    entry(Message.ACTION_CALLED, "$2 gave the command $1."),
-                    entry(Message.START_AT_BOOT, "The machine booted, so the module started."),
-                    entry(Message.START_AUTOMATIC, "The module started again by itself."),
-                    entry(
-                            Message.ALONE_REMOTE_STOP,
-                            "The module was stopped on the other node, so this node takes over."),
-                    entry(
-                            Message.ALONE_NO_HEARTBEAT,
-                            "The other node is not heard any more, so this node takes over."),
-                    entry(Message.ACTION_CALLED_BY_COMPONENT, "$2 asked for the action $1."),
-                    entry(
-                            Message.STOP_BY_MAXLOOP,
-                            "It was restarted too often (maxloop), so the module stops."),
-                    entry(
-                            Message.STOPSTART_BY_FAILOVER_OFF,
-                            "Failover is off: instead of taking over, the module starts again."),
-                    entry(
-                            Message.ACTION_FROM_RULE,
-                            "The action $1 began because of the failover rule $2."),
-                    entry(
-                            Message.ARBITER_GRANTED,
-                            "The arbiter granted the lock, so this node continues without $1."),
-                    entry(
-                            Message.FENCING_BEGUN,
-                            "$1 sent no heartbeat, so this node began to fence it."),
-                    entry(Message.FENCING_DONE, "The fence agent powered off $1."),
-                    entry(
-                            Message.MAY_NOT_SERVE_ALONE,
-                            "This node may not run the application without $1: $2."),
-                    entry(Message.WAKEUP_FROM_RULE, "The module need not wait any more."),
-                    entry(Message.LOCAL_STATE, "This node became $1."),
-                    entry(Message.REMOTE_STATE, "The other node was $1."),
-                    entry(Message.HEARTBEAT_DOWN, "The heartbeat $1 was lost."),
-                    entry(Message.HEARTBEAT_UP, "The heartbeat $1 was there."),
-                    entry(Message.RESOURCE_DOWN, "$2 found that $1 is down."),
-                    entry(Message.RESOURCE_UP, "$2 found that $1 is up."),
-                    entry(Message.RESOURCE_SET, "$3 set $1 to $2."),
-                    entry(Message.SCRIPT_LOGGED, "The script $1 ran (output: $2)."),
-                    entry(Message.SCRIPT_NOT_LOGGED, "The script $1 ran."),
-                    entry(Message.PROCESS_NOT_RUNNING, "errd found that $1 does not run."),
-                    entry(
-                            Message.SERVICE_NOT_RUNNING,
-                            "errd found that the service $1 does not run."),
-                    entry(Message.VIRTUAL_IP_SET, "The virtual address $1 was set."));
-
     private static final Map<Integer, Form> FORMS =
-            TOLD.entrySet().stream()
-                    .collect(
-                            Collectors.toUnmodifiableMap(
-                                    each -> each.getKey().key(),
-                                    each -> new Form(places(each.getKey()), each.getValue())));
+            Arrays.stream(Message.values())
+                    .filter(message -> !template(message).isEmpty())
+                    .collect(Collectors.toUnmodifiableMap(Message::key, Sentences::form));
 
     /** How the state machine words its decisions in the log. */
     private static final Pattern DECISION = Pattern.compile("[A-Z]+: (.+)");
@@ -90,6 +35,43 @@ final class Sentences {
         return line.level() == Level.W ? decision(line.text()) : ended(line.text());
     }
 
+    /** The sentence for a message, in which {@code $1} is its first value; empty if it has none. */
+    private static String template(Message message) {
+        return switch (message) {
+            case ACTION_CALLED -> "$2 gave the command $1.";
+            case START_AT_BOOT -> "The machine booted, so the module started.";
+            case START_AUTOMATIC -> "The module started again by itself.";
+            case ALONE_REMOTE_STOP ->
+                    "The module was stopped on the other node, so this node takes over.";
+            case ALONE_NO_HEARTBEAT ->
+                    "The other node is not heard any more, so this node takes over.";
+            case ACTION_CALLED_BY_COMPONENT -> "$2 asked for the action $1.";
+            case STOP_BY_MAXLOOP -> "It was restarted too often (maxloop), so the module stops.";
+            case STOPSTART_BY_FAILOVER_OFF ->
+                    "Failover is off: instead of taking over, the module starts again.";
+            case ACTION_FROM_RULE -> "The action $1 began because of the failover rule $2.";
+            case ARBITER_GRANTED ->
+                    "The arbiter granted the lock, so this node continues without $1.";
+            case FENCING_BEGUN -> "$1 sent no heartbeat, so this node began to fence it.";
+            case FENCING_DONE -> "The fence agent powered off $1.";
+            case MAY_NOT_SERVE_ALONE -> "This node may not run the application without $1: $2.";
+            case WAKEUP_FROM_RULE -> "The module need not wait any more.";
+            case LOCAL_STATE -> "This node became $1.";
+            case REMOTE_STATE -> "The other node was $1.";
+            case HEARTBEAT_DOWN -> "The heartbeat $1 was lost.";
+            case HEARTBEAT_UP -> "The heartbeat $1 was there.";
+            case RESOURCE_DOWN -> "$2 found that $1 is down.";
+            case RESOURCE_UP -> "$2 found that $1 is up.";
+            case RESOURCE_SET -> "$3 set $1 to $2.";
+            case SCRIPT_LOGGED -> "The script $1 ran (output: $2).";
+            case SCRIPT_NOT_LOGGED -> "The script $1 ran.";
+            case PROCESS_NOT_RUNNING -> "errd found that $1 does not run.";
+            case SERVICE_NOT_RUNNING -> "errd found that the service $1 does not run.";
+            case VIRTUAL_IP_SET -> "The virtual address $1 was set.";
+            default -> "";
+        };
+    }
+
     private static String decision(String text) {
 
         Matcher decision = DECISION.matcher(text);
@@ -104,10 +86,11 @@ final class Sentences {
         return text.endsWith(".") ? text : text + ".";
     }
 
-    private static Pattern places(Message message) {
-        return Pattern.compile(
+    private static Form form(Message message) {
+        String regex =
                 Arrays.stream(message.pattern().split("<[^>]*>", -1))
                         .map(Pattern::quote)
-                        .collect(Collectors.joining("(.+)")));
+                        .collect(Collectors.joining("(.+)"));
+        return new Form(Pattern.compile(regex), template(message));
     }
 }

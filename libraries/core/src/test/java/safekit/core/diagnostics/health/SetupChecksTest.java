@@ -2,6 +2,7 @@ package safekit.core.diagnostics.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import safekit.core.config.module.ModuleConfig;
@@ -16,11 +17,11 @@ class SetupChecksTest {
                 SetupChecks.of("db", config, startsAtBoot).stream()
                         .flatMap(fact -> FactCodec.parse(FactCodec.print(fact)).stream())
                         .toList();
-        return SetupChecks.compare(
-                        List.of(new NodeFacts("node1", facts), new NodeFacts("node2", facts)))
-                .stream()
-                .map(result -> result.what(Language.ENGLISH))
-                .toList();
+        var results = new ArrayList<CheckResult>();
+        SetupChecks.compare(
+                List.of(new NodeFacts("node1", facts), new NodeFacts("node2", facts)),
+                new CheckLog(CheckResult.Check.SETUP, results));
+        return results.stream().map(result -> result.what(Language.ENGLISH)).toList();
     }
 
     @Test

@@ -65,13 +65,6 @@ class LineFormatTest {
     }
 
     @Test
-    void who_called_is_told_as_printed() {
-        assertThat(CalledBy.console("admin", "10.0.0.103")).isEqualTo("admin@10.0.0.103");
-        assertThat(CalledBy.consoleVia("admin", "::1", "10.0.0.107"))
-                .isEqualTo("admin@::1via10.0.0.107");
-    }
-
-    @Test
     void systemd_starts_safeadmin_where_a_package_is_installed() {
         String unit = "/usr/lib/systemd/system/safeadmin.service";
         assertThat(CommandText.startSafeadmin("/opt/safekit", _ -> true))
@@ -87,16 +80,7 @@ class LineFormatTest {
         assertThat(CommandText.WAITING_FOR_SAFEADMIN).isEqualTo("Waiting for safeadmin ..........");
         assertThat(CommandText.SAFEADMIN_NOT_RUNNING)
                 .isEqualTo("Error: safeadmin administrator daemon not running");
-        assertThat(CommandText.DEVICE_BUSY).isEqualTo("Error: Device or resource busy");
-        assertThat(CommandText.invalidTime("500ms", "boot_delay", "s"))
-                .isEqualTo(
-                        "Error: invalid value '500ms' for the attribute boot_delay"
-                                + " (expected time unit: 's')");
         assertThat(CommandText.server("https://10.0.0.107:9453"))
                 .isEqualTo("---------------- Server=https://10.0.0.107:9453 ----------------");
-        assertThat(CommandText.connectionRefused("10.0.0.107", 9453))
-                .isEqualTo("curl: (7) Failed to connect to 10.0.0.107 port 9453");
-        assertThat(CommandText.connectionTimedOut("10.0.0.107", 9453))
-                .startsWith("curl: (28) Failed to connect to 10.0.0.107 port 9453");
     }
 }

@@ -59,7 +59,7 @@ class MessageTest {
                 Message.ACTION_CALLED_BY_COMPONENT.line("restart", CalledBy.ERRD));
         assertText(
                 "Action stopstart called by modulecheck",
-                Message.ACTION_CALLED_BY_COMPONENT.line("stopstart", CalledBy.MODULECHECK));
+                Message.ACTION_CALLED_BY_COMPONENT.line("stopstart", "modulecheck"));
         assertText(
                 "Action wait from failover rule rfs_notuptodate_server",
                 Message.ACTION_FROM_RULE.line("wait", "rfs_notuptodate_server"));

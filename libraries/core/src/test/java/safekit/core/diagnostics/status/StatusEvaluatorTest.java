@@ -313,7 +313,7 @@ class StatusEvaluatorTest {
                 boolean pair =
                         one != null
                                 && other != null
-                                && List.of(one.shown(), other.shown())
+                                && List.of(one.state().toString(), other.state().toString())
                                         .containsAll(List.of("PRIM Ready", "SECOND Ready"));
                 assertThat(well).as("%s %s", one, other).isEqualTo(pair);
             }
