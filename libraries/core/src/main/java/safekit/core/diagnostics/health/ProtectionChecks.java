@@ -12,7 +12,7 @@ import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Text;
 import safekit.core.diagnostics.status.Condition;
 import safekit.core.diagnostics.status.ConfiguredProtection;
-import safekit.core.diagnostics.status.ProtectionJudge;
+import safekit.core.diagnostics.status.ProtectionEvaluator;
 import safekit.core.diagnostics.status.ProtectionState;
 
 /**
@@ -34,7 +34,7 @@ final class ProtectionChecks {
                         protection.kind() == ProtectionState.Kind.ARBITER
                                 ? phrase("ok.arbiter", protection.arbiter())
                                 : phrase("ok.fencing");
-                new ProtectionJudge(module.name(), conditions).problems().forEach(log::warn);
+                new ProtectionEvaluator(module.name(), conditions).problems().forEach(log::warn);
                 log.otherwiseOk(what);
             }
         }

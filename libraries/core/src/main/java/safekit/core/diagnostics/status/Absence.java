@@ -16,7 +16,7 @@ final class Absence {
 
     private Absence() {}
 
-    static boolean isMeant(Condition.End end) {
+    static boolean isIntended(Condition.End end) {
         return end == Condition.End.ORDERED || end == Condition.End.NEVER_RAN;
     }
 
@@ -26,37 +26,39 @@ final class Absence {
                 || condition.rule().equals(StaleState.KILLED);
     }
 
-    static Problem of(StatusEvaluator.Seen seen, String node, Severity severity) {
-        return describe(seen, node, seen.condition(node)).with(severity);
+    static Problem of(StatusEvaluator.ModuleView view, String node, Severity severity) {
+        return describe(view, node, view.condition(node)).with(severity);
     }
 
-    private static Problem describe(StatusEvaluator.Seen seen, String node, Condition condition) {
+    private static Problem describe(
+            StatusEvaluator.ModuleView view, String node, Condition condition) {
         if (condition.is(ModuleState.STOP)) {
-            return stopped(seen, node, condition);
+            return stopped(view, node, condition);
         }
         if (condition.hasObstacle()) {
             return ProblemCode.START_BLOCKED
                     .on(node)
                     .with("reason", capital(sentence(condition.why())))
-                    .fixedBy(seen.fix(node, "log"));
+                    .fixedBy(view.fix(node, "log"));
         }
         if (ProtectionWait.applies(condition)) {
-            return new ProtectionWait(seen, node, condition).describe();
+            return new ProtectionWait(view, node, condition).describe();
         }
         if (explainsItself(condition)) {
-            return waiting(seen, node, condition).fixedBy();
+            return waiting(view, node, condition).fixedBy();
         }
         if (condition.state().substate() == Substate.Transient) {
             return ProblemCode.CHANGING_STATE
                     .on(node)
                     .with("state", condition.state())
-                    .fixedBy(seen.fix(node, "waitstart"));
+                    .fixedBy(view.fix(node, "waitstart"));
         }
-        return waiting(seen, node, condition);
+        return waiting(view, node, condition);
     }
 
-    private static Problem stopped(StatusEvaluator.Seen seen, String node, Condition condition) {
-        Fix start = seen.fix(node, "start");
+    private static Problem stopped(
+            StatusEvaluator.ModuleView view, String node, Condition condition) {
+        Fix start = view.fix(node, "start");
         if (isRequested(condition)) {
             boolean isNew = condition.end() == Condition.End.NEVER_RAN;
             return (isNew ? ProblemCode.NEVER_STARTED : ProblemCode.STOPPED_ON_REQUEST)
@@ -65,11 +67,11 @@ final class Absence {
         }
         return ProblemCode.STOPPED
                 .on(node)
-                .with("reason", stopReason(seen, node, condition))
+                .with("reason", stopReason(view, node, condition))
                 .fixedBy(
-                        isMeant(condition.end())
+                        isIntended(condition.end())
                                 ? List.of(start)
-                                : List.of(seen.fix(node, "log"), start));
+                                : List.of(view.fix(node, "log"), start));
     }
 
     /** Whether an administrator has stopped this very module, or has not started it yet. */
@@ -81,7 +83,7 @@ final class Absence {
     }
 
     /** A sentence about why a module is stopped. */
-    static Text stopReason(StatusEvaluator.Seen seen, String node, Condition condition) {
+    static Text stopReason(StatusEvaluator.ModuleView view, String node, Condition condition) {
         String why = sentence(condition.why());
         if (condition.rule().equals(Condition.START_REFUSED)) {
             return phrase("stop.refused", why);
@@ -98,7 +100,7 @@ final class Absence {
                     ? phrase("stop.requested")
                     : phrase("stop.logged", why);
         }
-        if (seen.failed().contains(node)) {
+        if (view.failed().contains(node)) {
             return phrase("stop.failure");
         }
         return condition.why().isEmpty()
@@ -107,8 +109,8 @@ final class Absence {
     }
 
     /** A module in WAIT NotReady. A user's own failover rules appear by their labels. */
-    static Problem waiting(StatusEvaluator.Seen seen, String node, Condition condition) {
-        Text suspended = seen.failoverOff().get(node);
+    static Problem waiting(StatusEvaluator.ModuleView view, String node, Condition condition) {
+        Text suspended = view.failoverOff().get(node);
         Text reason =
                 switch (condition.rule()) {
                     case "" -> phrase("wait.unknown");
@@ -125,13 +127,13 @@ final class Absence {
                     case StaleState.KILLED -> phrase("wait.killed");
                     default -> phrase("wait.rule", condition.rule());
                 };
-        return ProblemCode.WAITING.on(node).with("reason", reason).fixedBy(seen.fix(node, "why"));
+        return ProblemCode.WAITING.on(node).with("reason", reason).fixedBy(view.fix(node, "why"));
     }
 
     /** Reports nodes of an older version: they say that they have the module, but not its state. */
-    static void mute(StatusEvaluator.Seen seen, List<Problem> found) {
-        for (String node : seen.mute()) {
-            found.add(ProblemCode.STATE_UNKNOWN.on(node).fixedBy(seen.fix(node, "state")));
+    static void reportLegacyNodes(StatusEvaluator.ModuleView view, List<Problem> found) {
+        for (String node : view.legacy()) {
+            found.add(ProblemCode.STATE_UNKNOWN.on(node).fixedBy(view.fix(node, "state")));
         }
     }
 

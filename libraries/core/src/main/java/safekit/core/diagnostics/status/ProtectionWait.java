@@ -30,7 +30,7 @@ final class ProtectionWait {
                     Protection.CHANGED_RULE,
                     Protection.RESTORED_RULE);
 
-    private final StatusEvaluator.Seen seen;
+    private final StatusEvaluator.ModuleView view;
     private final String node;
     private final Condition condition;
     private final ProtectionState protection;
@@ -41,18 +41,18 @@ final class ProtectionWait {
     /** Null if the other node is unreachable. */
     private final @Nullable Condition peerCondition;
 
-    ProtectionWait(StatusEvaluator.Seen seen, String node, Condition condition) {
-        this.seen = seen;
+    ProtectionWait(StatusEvaluator.ModuleView view, String node, Condition condition) {
+        this.view = view;
         this.node = node;
         this.condition = condition;
         this.protection = Objects.requireNonNull(condition.protection());
 
-        var others = new ArrayList<>(seen.conditions().keySet());
-        others.addAll(seen.mute());
+        var others = new ArrayList<>(view.conditions().keySet());
+        others.addAll(view.legacy());
         others.remove(node);
-        List<String> candidates = others.isEmpty() ? seen.silent() : others;
+        List<String> candidates = others.isEmpty() ? view.unreachable() : others;
         peer = candidates.size() == 1 ? candidates.getFirst() : "";
-        peerCondition = seen.conditions().get(peer);
+        peerCondition = view.conditions().get(peer);
     }
 
     static boolean applies(Condition condition) {
@@ -78,7 +78,7 @@ final class ProtectionWait {
         }
         if (protection.lock().equals(ProtectionState.REMOTE)) {
             Problem lockedOut = problem(ProblemCode.LOCK_HELD_BY_PEER);
-            return isPeerStopped() ? lockedOut.fixedBy(seen.fix(peer, "start")) : lockedOut;
+            return isPeerStopped() ? lockedOut.fixedBy(view.fix(peer, "start")) : lockedOut;
         }
         return switch (condition.rule()) {
             case Protection.RESTORED_RULE -> forPeer(phrase("peer.restored", node));
@@ -93,7 +93,7 @@ final class ProtectionWait {
             return forcible(problem(ProblemCode.WAITING_FOR_WITNESS));
         }
         return protection.kind() == Kind.FENCING
-                ? forcible(problem(ProblemCode.WAITING_FOR_FENCING).fixedBy(seen.fix(node, "log")))
+                ? forcible(problem(ProblemCode.WAITING_FOR_FENCING).fixedBy(view.fix(node, "log")))
                 : forArbiter();
     }
 
@@ -108,10 +108,10 @@ final class ProtectionWait {
                     waits.with("reason", phrase("arbiter.down"))
                             .fixedBy(
                                     BucketUrl.isMeant(protection.arbiter())
-                                            ? seen.fix(node, "log")
+                                            ? view.fix(node, "log")
                                             : Fix.on(protection.arbiter(), "safekit status")));
         }
-        return waits.with("reason", phrase("arbiter.asked")).fixedBy(seen.fix(node, "why"));
+        return waits.with("reason", phrase("arbiter.asked")).fixedBy(view.fix(node, "why"));
     }
 
     private Problem forPeer(Text reason) {
@@ -122,20 +122,20 @@ final class ProtectionWait {
         return code.on(node)
                 .about(peer)
                 .with("peer", peerName())
-                .fixedBy(seen.fix(node, "state -v"));
+                .fixedBy(view.fix(node, "state -v"));
     }
 
     private Problem forcible(Problem problem) {
         var steps = new ArrayList<>(problem.remedies());
         if (isPeerStopped()) {
-            steps.add(seen.fix(peer, "start"));
-        } else if (peerCondition == null && seen.mute().isEmpty()) {
-            Fix stop = seen.fix(node, "stop");
+            steps.add(view.fix(peer, "start"));
+        } else if (peerCondition == null && view.legacy().isEmpty()) {
+            Fix stop = view.fix(node, "stop");
             steps.add(
                     condition.rule().equals(Protection.RESTORED_RULE)
                             ? stop.when("when.dataLost", peerName())
                             : stop.when("when.poweredOff", peerName()));
-            steps.add(seen.fix(node, forcingCommand(condition)));
+            steps.add(view.fix(node, forcingCommand(condition)));
         }
         return problem.fixedBy(steps);
     }

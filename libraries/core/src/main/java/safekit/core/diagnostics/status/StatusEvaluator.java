@@ -36,24 +36,24 @@ public final class StatusEvaluator {
      * What the nodes tell of one module, in the order of the cluster.
      *
      * @param conditions the module's condition on each node
-     * @param silent the nodes of which nothing is known
-     * @param mute the nodes of an older version, which tell no condition
+     * @param unreachable the nodes of which nothing is known
+     * @param legacy the nodes of an older version, which tell no condition
      * @param lacking the nodes that are heard and do not have the module
      * @param failoverOff for each node that does not take over at present, the reason
      * @param failed the nodes that report a failure of the application
      */
-    record Seen(
+    record ModuleView(
             String module,
             Mode mode,
             Map<String, Condition> conditions,
-            List<String> silent,
-            List<String> mute,
+            List<String> unreachable,
+            List<String> legacy,
             List<String> lacking,
             Map<String, Text> failoverOff,
             List<String> failed) {
 
         boolean isComplete() {
-            return silent.isEmpty() && mute.isEmpty();
+            return unreachable.isEmpty() && legacy.isEmpty();
         }
 
         Condition condition(String node) {
@@ -72,7 +72,7 @@ public final class StatusEvaluator {
 
         /** The unreachable node that is the mirror's other node; empty if that is not clear. */
         String lostPeer() {
-            return silent.size() == 1 && conditions.size() == 1 ? silent.getFirst() : "";
+            return unreachable.size() == 1 && conditions.size() == 1 ? unreachable.getFirst() : "";
         }
     }
 
@@ -87,12 +87,12 @@ public final class StatusEvaluator {
      * @param others what else is known to be wrong, such as configurations that differ
      */
     public static Verdict of(String self, List<Member> members, Collection<Problem> others) {
-        var judgement = new StatusEvaluator(self, ResyncPercent.atSecondaries(members));
-        judgement.nodes();
-        judgement.reportedProblems();
-        judgement.modules();
-        judgement.problems.addAll(others);
-        return Verdict.of(self, judgement.members, judgement.lines, judgement.problems);
+        var evaluator = new StatusEvaluator(self, ResyncPercent.atSecondaries(members));
+        evaluator.nodes();
+        evaluator.reportedProblems();
+        evaluator.modules();
+        evaluator.problems.addAll(others);
+        return Verdict.of(self, evaluator.members, evaluator.lines, evaluator.problems);
     }
 
     /**
@@ -110,11 +110,11 @@ public final class StatusEvaluator {
                 all.members().stream()
                         .filter(each -> each.has(module) || (each.isSilent() && !wholePair))
                         .toList();
-        var judgement = new StatusEvaluator(all.self(), involved);
-        judgement.nodes();
-        judgement.reportedProblems();
+        var evaluator = new StatusEvaluator(all.self(), involved);
+        evaluator.nodes();
+        evaluator.reportedProblems();
         List<String> general =
-                judgement.problems.stream()
+                evaluator.problems.stream()
                         .filter(each -> each.module().isEmpty())
                         .map(Problem::id)
                         .toList();
@@ -173,9 +173,9 @@ public final class StatusEvaluator {
         }
         all.forEach(
                 (module, mode) -> {
-                    Seen seen = seen(module, mode);
+                    ModuleView view = view(module, mode);
                     ModuleVerdict verdict =
-                            mode == Mode.MIRROR ? new MirrorJudge(seen).judge() : farm(seen);
+                            mode == Mode.MIRROR ? new MirrorEvaluator(view).evaluate() : farm(view);
                     verdict = withMissingVolumes(verdict);
                     verdict = InterruptedRestore.correct(verdict, members);
                     lines.add(corrected(verdict.line()));
@@ -259,16 +259,16 @@ public final class StatusEvaluator {
         return step.node().isEmpty() || affected.contains(step.node());
     }
 
-    private Seen seen(String module, Mode mode) {
+    private ModuleView view(String module, Mode mode) {
         var conditions = new LinkedHashMap<String, Condition>();
-        var silent = new ArrayList<String>();
-        var mute = new ArrayList<String>();
+        var unreachable = new ArrayList<String>();
+        var legacy = new ArrayList<String>();
         var lacking = new ArrayList<String>();
         var failoverOff = new TreeMap<String, Text>();
         for (Member member : members) {
             member.whyFailoverIsOff(module).ifPresent(why -> failoverOff.put(member.node(), why));
             if (member.isSilent()) {
-                silent.add(member.node());
+                unreachable.add(member.node());
             } else if (!member.has(module)) {
                 lacking.add(member.node());
             }
@@ -277,7 +277,7 @@ public final class StatusEvaluator {
                 if (known.module().equals(module) && condition != null) {
                     conditions.put(member.node(), condition);
                 } else if (known.module().equals(module)) {
-                    mute.add(member.node());
+                    legacy.add(member.node());
                 }
             }
         }
@@ -286,7 +286,7 @@ public final class StatusEvaluator {
         for (Condition condition : conditions.values()) {
             ProtectionState protection = condition.protection();
             if (protection != null) {
-                silent.remove(protection.arbiter());
+                unreachable.remove(protection.arbiter());
                 lacking.remove(protection.arbiter());
             }
         }
@@ -295,7 +295,8 @@ public final class StatusEvaluator {
                         .filter(each -> each.reportsFailure(module))
                         .map(Member::node)
                         .toList();
-        return new Seen(module, mode, conditions, silent, mute, lacking, failoverOff, failed);
+        return new ModuleView(
+                module, mode, conditions, unreachable, legacy, lacking, failoverOff, failed);
     }
 
     /** A drained node reports that itself, with the command that starts its modules again. */
@@ -308,23 +309,24 @@ public final class StatusEvaluator {
     }
 
     /** Judges a farm or a light module. It is the same on each node and has no data. */
-    private ModuleVerdict farm(Seen seen) {
-        List<String> serving = seen.nodes(each -> each.state().state().serves() && each.isReady());
+    private ModuleVerdict farm(ModuleView view) {
+        List<String> serving = view.nodes(each -> each.state().state().serves() && each.isReady());
         var found = new ArrayList<Problem>();
         boolean ordered =
-                seen.conditions().values().stream().allMatch(each -> Absence.isMeant(each.end()));
-        boolean down = serving.isEmpty() && !ordered && seen.mute().isEmpty();
-        for (String node : seen.conditions().keySet()) {
-            boolean stopped = seen.condition(node).end() == Condition.End.ORDERED;
+                view.conditions().values().stream()
+                        .allMatch(each -> Absence.isIntended(each.end()));
+        boolean down = serving.isEmpty() && !ordered && view.legacy().isEmpty();
+        for (String node : view.conditions().keySet()) {
+            boolean stopped = view.condition(node).end() == Condition.End.ORDERED;
             boolean drained = stopped && isDrained(node) && !serving.isEmpty();
             if (!serving.contains(node) && !drained) {
-                found.add(Absence.of(seen, node, down ? Severity.CRITICAL : Severity.WARNING));
+                found.add(Absence.of(view, node, down ? Severity.CRITICAL : Severity.WARNING));
             }
         }
-        Absence.mute(seen, found);
-        boolean known = seen.isComplete();
+        Absence.reportLegacyNodes(view, found);
+        boolean known = view.isComplete();
         var line =
-                new Verdict.Line(seen.module(), seen.mode(), serving, known, "-", true, null, null);
+                new Verdict.Line(view.module(), view.mode(), serving, known, "-", true, null, null);
         return new ModuleVerdict(line, found);
     }
 }

@@ -29,7 +29,7 @@ public final class LocalCodec {
     public static final int LARGEST_BODY = 1 << 20;
 
     /** The most arguments, and the most variables, of a request. */
-    public static final int MOST_ELEMENTS = 4096;
+    public static final int MAX_ELEMENTS = 4096;
 
     static final int REQUEST = 1;
     static final int OUTPUT = 2;
@@ -142,9 +142,9 @@ public final class LocalCodec {
 
     private static int size(ByteBuffer body) throws BadLocalMessage {
         int size = body.getInt();
-        if (size < 0 || size > MOST_ELEMENTS) {
+        if (size < 0 || size > MAX_ELEMENTS) {
             throw new BadLocalMessage(
-                    "a list of %d elements, at most %d".formatted(size, MOST_ELEMENTS));
+                    "a list of %d elements, at most %d".formatted(size, MAX_ELEMENTS));
         }
         return size;
     }

@@ -37,13 +37,13 @@ public final class CopyCodec {
     }
 
     /** Whether the fields fit together in an operation of this whole length. */
-    static boolean sound(ByteBuffer in, int at, int whole, boolean newer) {
-        if (whole < HEADER) {
+    static boolean isValid(ByteBuffer in, int at, int totalLength, boolean newer) {
+        if (totalLength < HEADER) {
             return false;
         }
         int length = in.getInt(at + LENGTH);
         long offset = in.getLong(at + OFFSET);
-        boolean fits = newer ? length <= whole - HEADER : length == whole - HEADER;
+        boolean fits = newer ? length <= totalLength - HEADER : length == totalLength - HEADER;
         return fits && length >= 0 && offset >= 0 && offset <= Long.MAX_VALUE - length;
     }
 

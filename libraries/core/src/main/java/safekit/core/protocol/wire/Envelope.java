@@ -49,8 +49,8 @@ public record Envelope(Header header, Reader body) {
         byte[] plain = new byte[out.position() - from];
         out.get(from, plain);
         out.position(from);
-        ByteBuffer known = out.duplicate().limit(from).position(start);
-        seals.toWrite(key, header).seal(header.sequence(), known, ByteBuffer.wrap(plain), out);
+        ByteBuffer associated = out.duplicate().limit(from).position(start);
+        seals.toWrite(key, header).seal(header.sequence(), associated, ByteBuffer.wrap(plain), out);
     }
 
     /**
@@ -77,7 +77,10 @@ public record Envelope(Header header, Reader body) {
         if (header.sealed() != (key != null)) {
             throw Mismatch.keyOnOneNodeOnly(header.sealed());
         }
-        ByteBuffer body = key == null ? clear(in, reader) : opened(in, reader, header, seals, key);
+        ByteBuffer body =
+                key == null
+                        ? checksummedBody(in, reader)
+                        : decryptedBody(in, reader, header, seals, key);
         return new Envelope(header, new Reader(body, header.newer()));
     }
 
@@ -95,7 +98,7 @@ public record Envelope(Header header, Reader body) {
         return Header.read(new Reader(in, false)).channel();
     }
 
-    private static ByteBuffer clear(ByteBuffer in, Reader reader) throws Refused {
+    private static ByteBuffer checksummedBody(ByteBuffer in, Reader reader) throws Refused {
         int from = reader.position();
         int end = in.limit() - CHECKSUM;
         if (end < from) {
@@ -108,7 +111,7 @@ public record Envelope(Header header, Reader body) {
         return all.limit(end).position(from);
     }
 
-    private static ByteBuffer opened(
+    private static ByteBuffer decryptedBody(
             ByteBuffer in, Reader reader, Header header, Seals seals, ClusterKey key)
             throws Refused {
         int keyId = reader.i32("key id");
@@ -116,10 +119,10 @@ public record Envelope(Header header, Reader body) {
             throw Mismatch.otherKey(keyId, key.toString());
         }
         int from = reader.position();
-        ByteBuffer known = in.duplicate().limit(from);
+        ByteBuffer associated = in.duplicate().limit(from);
         ByteBuffer sealed = in.duplicate().position(from);
         ByteBuffer body = ByteBuffer.allocate(Math.max(0, sealed.remaining() - Sealer.TAG));
-        seals.toRead(key, header).open(header.sequence(), known, sealed, body);
+        seals.toRead(key, header).open(header.sequence(), associated, sealed, body);
         return body.flip();
     }
 

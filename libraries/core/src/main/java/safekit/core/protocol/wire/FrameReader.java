@@ -59,12 +59,12 @@ public final class FrameReader {
             return false;
         }
         int length = in.getInt(start);
-        int least = FrameWriter.HEADER - 4 + protection.trailer();
-        if (length < least || length > Limits.FRAME) {
+        int minLength = FrameWriter.HEADER - 4 + protection.trailer();
+        if (length < minLength || length > Limits.FRAME) {
             throw new Refused(
                     Refusal.Reason.MALFORMED,
                     "a frame of %s bytes, expected %d to %d"
-                            .formatted(Integer.toUnsignedString(length), least, Limits.FRAME));
+                            .formatted(Integer.toUnsignedString(length), minLength, Limits.FRAME));
         }
         if (in.remaining() >= 6 && in.getShort(start + 4) != FrameWriter.MARKER) {
             throw new Refused(Refusal.Reason.NOT_OURS, "a frame without our mark");
@@ -77,7 +77,7 @@ public final class FrameReader {
         verify(in, start);
         header(in, start);
         in.position(start + 4 + length);
-        check();
+        checkSession();
         return true;
     }
 
@@ -112,9 +112,9 @@ public final class FrameReader {
         }
     }
 
-    private void check() throws Refused {
-        boolean free = !type.bound() && frameSession == 0;
-        if (!free && (session == 0 || frameSession != session)) {
+    private void checkSession() throws Refused {
+        boolean sessionless = !type.needsSession() && frameSession == 0;
+        if (!sessionless && (session == 0 || frameSession != session)) {
             throw new Refused(
                     Refusal.Reason.WRONG_SESSION,
                     "a frame of session %016x, here is %016x".formatted(frameSession, session));

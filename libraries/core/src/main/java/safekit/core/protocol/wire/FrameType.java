@@ -57,7 +57,7 @@ public enum FrameType {
     }
 
     /** Whether such a frame makes sense only in a session. */
-    boolean bound() {
+    boolean needsSession() {
         return this != HELLO && this != GOODBYE && this != CONTROL;
     }
 }

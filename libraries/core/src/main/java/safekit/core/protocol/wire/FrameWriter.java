@@ -42,7 +42,7 @@ public final class FrameWriter {
      * @param sequence the number of the first operation, else 0
      */
     public void begin(ByteBuffer out, FrameType type, long session, long sequence) {
-        Check.that(session != 0 || !type.bound(), "operations travel in a session");
+        Check.that(session != 0 || !type.needsSession(), "operations travel in a session");
         out.order(ByteOrder.LITTLE_ENDIAN);
         start = out.position();
         out.putInt(0);
@@ -81,8 +81,8 @@ public final class FrameWriter {
      * @return where the frame ends
      */
     public int guard(ByteBuffer out, int frame) {
-        int behind = frame + 4 + out.getInt(frame);
-        int end = behind - protection.trailer();
+        int frameEnd = frame + 4 + out.getInt(frame);
+        int end = frameEnd - protection.trailer();
         if (protection == Protection.SEALED) {
             seal.seal(out, frame, frame + HEADER, end);
         } else if (protection == Protection.CHECKSUM) {
@@ -90,7 +90,7 @@ public final class FrameWriter {
             update(out, frame, end);
             out.putInt(end, (int) crc.getValue());
         }
-        return behind;
+        return frameEnd;
     }
 
     /** Compresses bytes of an array in place. */

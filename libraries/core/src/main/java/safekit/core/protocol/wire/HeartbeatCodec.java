@@ -37,24 +37,24 @@ public final class HeartbeatCodec {
     /**
      * Writes a datagram at the buffer's position.
      *
-     * @param speaker the incarnation of the process that sends; safeadmin uses its own
+     * @param incarnation the incarnation of the process that sends; safeadmin uses its own
      * @param sequence the number of the datagram on this lan; the sender never uses it twice
      */
     public static void datagram(
             ByteBuffer out,
             Identity me,
             int lan,
-            long speaker,
+            long incarnation,
             long sequence,
             Heartbeat heartbeat,
             Seals seals) {
         Check.that(heartbeat.node() == me.node(), "a node sends its own beats");
         Check.that(
-                heartbeat.fromProxy() || heartbeat.incarnation() == speaker,
+                heartbeat.fromProxy() || heartbeat.incarnation() == incarnation,
                 "a module speaks for itself");
         int start = out.position();
         Header header =
-                Header.ours(me, Kind.BEAT, lan, speaker, sequence)
+                Header.ours(me, Kind.BEAT, lan, incarnation, sequence)
                         .in(heartbeat.session(), heartbeat.generation().id());
         Envelope.write(out, header, writer -> write(writer, heartbeat), seals);
         Check.that(out.position() - start <= Envelope.DATAGRAM_MAX, "a beat fits in 1200 bytes");

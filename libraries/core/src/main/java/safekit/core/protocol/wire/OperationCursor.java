@@ -61,13 +61,13 @@ public final class OperationCursor {
             throw refused("its opcode is " + code);
         }
         if (opcode == Opcode.WRITE) {
-            if (!WriteCodec.sound(buffer, at, length, newer)) {
+            if (!WriteCodec.isValid(buffer, at, length, newer)) {
                 throw refused("the fields of a write do not agree");
             }
         } else if (!newer && (buffer.get(at + 5) != 0 || buffer.getShort(at + 6) != 0)) {
             throw refused("unknown flags are set");
         }
-        if (opcode == Opcode.COPY && !CopyCodec.sound(buffer, at, length, newer)) {
+        if (opcode == Opcode.COPY && !CopyCodec.isValid(buffer, at, length, newer)) {
             throw refused("the fields of a copy do not agree");
         }
         next = at + length;

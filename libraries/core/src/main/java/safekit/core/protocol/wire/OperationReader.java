@@ -89,8 +89,8 @@ record OperationReader(Reader in) {
 
     private Operation verifyNames() throws Refused {
         FileId directory = file();
-        Optional<Name> from = maybeName();
-        Optional<Name> to = maybeName();
+        Optional<Name> from = optionalName();
+        Optional<Name> to = optionalName();
         boolean again = in.flag("again");
         int count = count("names", Limits.LISTED, 3);
         var names = new ArrayList<Name>(count);
@@ -103,7 +103,7 @@ record OperationReader(Reader in) {
     private Operation verifyFile() throws Refused {
         return new Operation.VerifyFile(
                 file(),
-                maybeName(),
+                optionalName(),
                 in.flag("again"),
                 attributes(),
                 in.count32("links", Integer.MAX_VALUE),
@@ -117,7 +117,7 @@ record OperationReader(Reader in) {
     }
 
     /** Reads a name that may be missing; then it is empty. */
-    private Optional<Name> maybeName() throws Refused {
+    private Optional<Name> optionalName() throws Refused {
         byte[] bytes = in.bytes16("name", Name.MAX);
         String problem = bytes.length == 0 ? "" : Name.problem(bytes);
         if (!problem.isEmpty()) {

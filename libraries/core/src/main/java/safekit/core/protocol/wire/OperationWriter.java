@@ -133,13 +133,13 @@ public final class OperationWriter {
 
     private static void verify(Writer out, Operation.VerifyNames v) {
         Check.that(v.names().size() <= Limits.LISTED, "a listing is within its limit");
-        maybe(maybe(file(out, v.directory()), v.from()), v.to()).flag(v.again());
+        optionalName(optionalName(file(out, v.directory()), v.from()), v.to()).flag(v.again());
         out.u16(v.names().size());
         v.names().forEach(each -> name(out, each));
     }
 
     private static void verify(Writer out, Operation.VerifyFile v) {
-        maybe(file(out, v.directory()), v.name()).flag(v.again());
+        optionalName(file(out, v.directory()), v.name()).flag(v.again());
         attributes(out, v.attributes()).i32(v.links()).u64(v.size()).u64(v.device());
         out.bytes16(v.target().toArray(), Limits.TARGET);
         extended(out, v.extended());
@@ -147,7 +147,7 @@ public final class OperationWriter {
     }
 
     /** Writes a name that may be missing; then it is empty. */
-    private static Writer maybe(Writer out, Optional<Name> name) {
+    private static Writer optionalName(Writer out, Optional<Name> name) {
         return out.bytes16(name.map(Name::bytes).orElse(NO_NAME), Name.MAX);
     }
 

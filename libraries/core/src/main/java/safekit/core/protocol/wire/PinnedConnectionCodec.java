@@ -22,7 +22,7 @@ public final class PinnedConnectionCodec {
 
     private static final int FIELDS = 16;
     private static final int PART_MAX = Envelope.DATAGRAM_MAX - Envelope.OVERHEAD - FIELDS;
-    private static final int LONGEST = 37;
+    private static final int MAX_CONNECTION_BYTES = 37;
 
     private PinnedConnectionCodec() {}
 
@@ -48,17 +48,17 @@ public final class PinnedConnectionCodec {
             ByteBuffer out,
             Identity me,
             int lan,
-            long speaker,
+            long incarnation,
             long sequence,
-            Said said,
+            Said message,
             Seals seals) {
-        Header header = Header.ours(me, Kind.CONNECTIONS, lan, speaker, sequence);
-        Envelope.write(out, header, writer -> write(writer, said), seals);
+        Header header = Header.ours(me, Kind.CONNECTIONS, lan, incarnation, sequence);
+        Envelope.write(out, header, writer -> write(writer, message), seals);
     }
 
-    private static void write(Writer out, Said said) {
-        out.u64(said.view());
-        switch (said) {
+    private static void write(Writer out, Said message) {
+        out.u64(message.view());
+        switch (message) {
             case Ask ask -> out.flag(false).u16(ask.from()).u16(ask.count());
             case Part part -> {
                 out.flag(true).u16(part.number()).u16(part.parts());
@@ -92,7 +92,7 @@ public final class PinnedConnectionCodec {
         var parts = new ArrayList<Bytes>();
         var out = ByteBuffer.allocate(PART_MAX);
         for (PinnedConnection each : connections) {
-            if (out.remaining() < LONGEST) {
+            if (out.remaining() < MAX_CONNECTION_BYTES) {
                 parts.add(takePart(out));
             }
             if (parts.size() == PARTS) {
@@ -110,14 +110,14 @@ public final class PinnedConnectionCodec {
         return Bytes.copyOf(part);
     }
 
-    private static void write(Writer out, PinnedConnection kept) {
-        boolean six = kept.address().isSix();
-        Check.that(six == kept.client().isSix(), "both ends are of one family");
+    private static void write(Writer out, PinnedConnection connection) {
+        boolean six = connection.address().isSix();
+        Check.that(six == connection.client().isSix(), "both ends are of one family");
         out.flag(six);
-        address(out, kept.address());
-        out.u16(kept.port());
-        address(out, kept.client());
-        out.u16(kept.clientPort());
+        address(out, connection.address());
+        out.u16(connection.port());
+        address(out, connection.client());
+        out.u16(connection.clientPort());
     }
 
     private static void address(Writer out, IpAddress address) {

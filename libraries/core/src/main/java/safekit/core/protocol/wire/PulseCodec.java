@@ -50,21 +50,21 @@ public final class PulseCodec {
     /**
      * Writes a datagram at the buffer's position.
      *
-     * @param speaker the incarnation of the process that sends
+     * @param incarnation the incarnation of the process that sends
      * @param sequence the number of the datagram on this lan; the sender never uses it twice
      */
     public static void datagram(
             ByteBuffer out,
             Identity me,
             int lan,
-            long speaker,
+            long incarnation,
             long sequence,
-            Told told,
+            Told payload,
             Seals seals) {
-        Check.that(told.pulse().from() == me.node(), "a node sends its own pulses");
+        Check.that(payload.pulse().from() == me.node(), "a node sends its own pulses");
         int start = out.position();
-        Header header = Header.ours(me, Kind.MEMBERSHIP, lan, speaker, sequence);
-        Envelope.write(out, header, writer -> write(writer, told), seals);
+        Header header = Header.ours(me, Kind.MEMBERSHIP, lan, incarnation, sequence);
+        Envelope.write(out, header, writer -> write(writer, payload), seals);
         Check.that(out.position() - start <= Envelope.DATAGRAM_MAX, "a pulse fits in 1200 bytes");
     }
 
@@ -86,17 +86,17 @@ public final class PulseCodec {
         return new Told(new Pulse(node, known, view), interfaces);
     }
 
-    private static void write(Writer out, Told told) {
-        NodeNews known = told.pulse().known();
+    private static void write(Writer out, Told payload) {
+        NodeNews known = payload.pulse().known();
         out.u8(known.nodes()).u64(known.open()).u64(known.alive());
         for (int node = 0; node < known.nodes(); node++) {
             out.u64(known.life(node)).i32(number(known.installed(node)));
         }
-        View view = told.pulse().view();
+        View view = payload.pulse().view();
         out.i32(number(view.number())).u8(view.leader());
         out.u64(view.members()).u64(view.before()).code(view.stage());
-        out.u8(told.interfaces().size());
-        for (Neighbour each : told.interfaces()) {
+        out.u8(payload.interfaces().size());
+        for (Neighbour each : payload.interfaces()) {
             out.raw(HexFormat.ofDelimiter(":").parseHex(each.mac()));
             IpAddress four = each.four();
             IpAddress six = each.six();

@@ -67,12 +67,12 @@ public final class ResourcesCodec {
             ByteBuffer out,
             Identity me,
             int lan,
-            long speaker,
+            long incarnation,
             long sequence,
             Map<String, String> part,
             Seals seals) {
         int start = out.position();
-        Header header = Header.ours(me, Kind.RESOURCES, lan, speaker, sequence);
+        Header header = Header.ours(me, Kind.RESOURCES, lan, incarnation, sequence);
         Envelope.write(out, header, writer -> write(writer, part), seals);
         Check.that(out.position() - start <= Envelope.DATAGRAM_MAX, "a part fits in 1200 bytes");
     }

@@ -63,15 +63,15 @@ public final class Sealer {
     /**
      * Encrypts {@code plain} into {@code out}, which needs {@link #TAG} bytes more.
      *
-     * @param known bytes that are not encrypted but that nobody may change
+     * @param associated bytes that are not encrypted but that nobody may change
      */
-    public void seal(long sequence, ByteBuffer known, ByteBuffer plain, ByteBuffer out) {
+    public void seal(long sequence, ByteBuffer associated, ByteBuffer plain, ByteBuffer out) {
         Check.that(covers(sequence), "a derived key seals at most 2^32 messages");
         Check.that(sequence > last, "a nonce is used once: sequence numbers grow");
         last = sequence;
         try {
             init(Cipher.ENCRYPT_MODE, sequence);
-            cipher.updateAAD(known);
+            cipher.updateAAD(associated);
             cipher.doFinal(plain, out);
         } catch (GeneralSecurityException e) {
             throw new Check.BrokenInvariant("sealing does not fail: " + e.getMessage());
@@ -81,16 +81,16 @@ public final class Sealer {
     /**
      * Encrypts the bytes from {@code from} to {@code to} in place and puts the tag behind them.
      *
-     * @param known the bytes from here to {@code from} are not encrypted, but nobody may change
-     *     them
+     * @param associated the bytes from here to {@code from} are not encrypted, but nobody may
+     *     change them
      */
-    void sealInPlace(long sequence, byte[] bytes, int known, int from, int to) {
+    void sealInPlace(long sequence, byte[] bytes, int associated, int from, int to) {
         Check.that(covers(sequence), "a derived key seals at most 2^32 messages");
         Check.that(sequence > last, "a nonce is used once: sequence numbers grow");
         last = sequence;
         try {
             init(Cipher.ENCRYPT_MODE, sequence);
-            cipher.updateAAD(bytes, known, from - known);
+            cipher.updateAAD(bytes, associated, from - associated);
             cipher.doFinal(bytes, from, to - from, bytes, from);
         } catch (GeneralSecurityException e) {
             throw new Check.BrokenInvariant("sealing does not fail: " + e.getMessage());
@@ -101,11 +101,11 @@ public final class Sealer {
      * Decrypts in place what {@link #sealInPlace} has encrypted. {@code to} is the position behind
      * the tag.
      */
-    void openInPlace(long sequence, byte[] bytes, int known, int from, int to) throws Refused {
+    void openInPlace(long sequence, byte[] bytes, int associated, int from, int to) throws Refused {
         checkSealed(sequence, to - from);
         try {
             init(Cipher.DECRYPT_MODE, sequence);
-            cipher.updateAAD(bytes, known, from - known);
+            cipher.updateAAD(bytes, associated, from - associated);
             cipher.doFinal(bytes, from, to - from, bytes, from);
         } catch (AEADBadTagException e) {
             throw Mismatch.authenticationFailed();
@@ -115,12 +115,12 @@ public final class Sealer {
     }
 
     /** Decrypts what {@link #seal} of the same scope has encrypted, and refuses anything else. */
-    public void open(long sequence, ByteBuffer known, ByteBuffer sealed, ByteBuffer out)
+    public void open(long sequence, ByteBuffer associated, ByteBuffer sealed, ByteBuffer out)
             throws Refused {
         checkSealed(sequence, sealed.remaining());
         try {
             init(Cipher.DECRYPT_MODE, sequence);
-            cipher.updateAAD(known);
+            cipher.updateAAD(associated);
             cipher.doFinal(sealed, out);
         } catch (AEADBadTagException e) {
             throw Mismatch.authenticationFailed();

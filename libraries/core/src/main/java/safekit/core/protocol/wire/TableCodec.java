@@ -39,7 +39,7 @@ public final class TableCodec {
     private static final int WITH_CONDITIONS = 3;
 
     /** The version since which nodes tell the numbers of configurations. */
-    private static final int WITH_EDITIONS = 4;
+    private static final int WITH_CONFIG_VERSIONS = 4;
 
     /** The version since which nodes report their problems. */
     private static final int WITH_PROBLEMS = 5;
@@ -76,7 +76,7 @@ public final class TableCodec {
     private static final int SETTING_VALUE = 200;
 
     /** The latest date that a table may have: the end of the year 9999. */
-    private static final long LATEST = 253_402_300_799L;
+    private static final long MAX_DATE = 253_402_300_799L;
 
     private TableCodec() {}
 
@@ -104,11 +104,11 @@ public final class TableCodec {
             ByteBuffer out,
             Identity me,
             int lan,
-            long speaker,
+            long incarnation,
             long sequence,
             Part part,
             Seals seals) {
-        Header header = Header.ours(me, Kind.TABLE, lan, speaker, sequence);
+        Header header = Header.ours(me, Kind.TABLE, lan, incarnation, sequence);
         Envelope.write(out, header, writer -> write(writer, part), seals);
     }
 
@@ -178,10 +178,10 @@ public final class TableCodec {
     }
 
     private static void settings(Writer out, MemberTable.Module module, int room) {
-        int most = 1 + module.shared().size() * (4 + SETTING_NAME + SETTING_VALUE);
-        Map<String, String> told = most <= room ? new TreeMap<>(module.shared()) : Map.of();
-        out.u8(told.size());
-        told.forEach((name, value) -> out.text(name, SETTING_NAME).text(value, SETTING_VALUE));
+        int maxBytes = 1 + module.shared().size() * (4 + SETTING_NAME + SETTING_VALUE);
+        Map<String, String> sent = maxBytes <= room ? new TreeMap<>(module.shared()) : Map.of();
+        out.u8(sent.size());
+        sent.forEach((name, value) -> out.text(name, SETTING_NAME).text(value, SETTING_VALUE));
     }
 
     /** Writes a count, then the name and value of each of the first {@code max} modules. */
@@ -203,7 +203,7 @@ public final class TableCodec {
         return conditions;
     }
 
-    private static Map<String, Long> editions(Reader in) throws Refused {
+    private static Map<String, Long> configVersions(Reader in) throws Refused {
         var numbers = new TreeMap<String, Long>();
         for (int count = in.count16("editions", MODULES); count > 0; count--) {
             numbers.put(moduleName(in), in.positive64("edition"));
@@ -250,15 +250,15 @@ public final class TableCodec {
     }
 
     private static void maintenance(Writer out, Map<String, String> all, int room) {
-        var told = new TreeMap<String, String>();
+        var sent = new TreeMap<String, String>();
         int left = room;
         for (Map.Entry<String, String> each : new TreeMap<>(all).entrySet()) {
             left -= size(each.getKey()) + size(each.getValue());
             if (left >= 0) {
-                told.put(each.getKey(), each.getValue());
+                sent.put(each.getKey(), each.getValue());
             }
         }
-        writeSection(out, told, told.size(), text -> out.text(text, ANNOUNCEMENT));
+        writeSection(out, sent, sent.size(), text -> out.text(text, ANNOUNCEMENT));
     }
 
     private static Map<String, String> maintenance(Reader in) throws Refused {
@@ -300,7 +300,7 @@ public final class TableCodec {
                         peers,
                         version < 2 ? Map.of() : installed(in),
                         version < WITH_CONDITIONS ? Map.of() : conditions(in),
-                        version < WITH_EDITIONS ? Map.of() : editions(in),
+                        version < WITH_CONFIG_VERSIONS ? Map.of() : configVersions(in),
                         version < WITH_PROBLEMS ? List.of() : problems(in),
                         version < WITH_MAINTENANCE ? Map.of() : maintenance(in));
         in.end("table");
@@ -367,8 +367,8 @@ public final class TableCodec {
 
     private static long date(Reader in) throws Refused {
         long date = in.positive64("date");
-        if (date > LATEST) {
-            throw in.malformed("date", "" + date, "at most " + LATEST);
+        if (date > MAX_DATE) {
+            throw in.malformed("date", "" + date, "at most " + MAX_DATE);
         }
         return date;
     }

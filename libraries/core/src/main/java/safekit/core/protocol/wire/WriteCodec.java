@@ -55,22 +55,22 @@ public final class WriteCodec {
     }
 
     /** Whether the fields fit together in an operation of this whole length. */
-    static boolean sound(ByteBuffer in, int at, int whole, boolean newer) {
-        if (whole < HEADER) {
+    static boolean isValid(ByteBuffer in, int at, int totalLength, boolean newer) {
+        if (totalLength < HEADER) {
             return false;
         }
         int length = in.getInt(at + LENGTH);
         int dataAt = in.getInt(at + DATA_AT);
         int nanos = in.getInt(at + NANOS);
         long offset = in.getLong(at + OFFSET);
-        boolean place = newer ? dataAt >= HEADER && dataAt <= whole : dataAt == HEADER;
+        boolean place = newer ? dataAt >= HEADER && dataAt <= totalLength : dataAt == HEADER;
         boolean bits = newer || (in.get(at + 5) & ~CLEARS_PRIVILEGES) == 0;
         boolean reserved = newer || in.getShort(at + 6) == 0;
         return place
                 && bits
                 && reserved
                 && length >= 0
-                && length == whole - dataAt
+                && length == totalLength - dataAt
                 && offset >= 0
                 && offset <= Long.MAX_VALUE - length
                 && nanos >= 0

@@ -19,13 +19,13 @@ import safekit.core.diagnostics.status.ProtectionState.Kind;
 import safekit.core.diagnostics.status.ProtectionSummary.Health;
 
 /** Judges whether a mirror's protection against split brain works. */
-public final class ProtectionJudge {
+public final class ProtectionEvaluator {
 
     private final String module;
     private final Map<String, ProtectionState> states = new LinkedHashMap<>();
 
     /** Takes the conditions of the module by node. Stopped and older nodes report no protection. */
-    public ProtectionJudge(String module, Map<String, Condition> conditions) {
+    public ProtectionEvaluator(String module, Map<String, Condition> conditions) {
         this.module = module;
         conditions.forEach(
                 (node, condition) -> {
@@ -42,7 +42,7 @@ public final class ProtectionJudge {
             return null;
         }
         ProtectionState first = states.values().iterator().next();
-        if (states.values().stream().map(ProtectionJudge::name).distinct().count() > 1) {
+        if (states.values().stream().map(ProtectionEvaluator::name).distinct().count() > 1) {
             String each =
                     states.entrySet().stream()
                             .map(entry -> name(entry.getValue()) + " on " + entry.getKey())
