@@ -1,11 +1,11 @@
 package safekit.core.base;
 
 /**
- * Something that keeps a node from serving and can pass by itself: a missing interface, an address
- * that another machine has, a mount that fails, a full disk. The node tries again until it
- * succeeds. Times are nanoseconds of any clock.
+ * Something that keeps a node from running the application and may be temporary: a missing
+ * interface, an address that another machine has, a mount that fails, a full disk. The node tries
+ * again until it succeeds. Times are nanoseconds of any clock.
  *
- * @param why the cause as the log tells it; empty when there is no obstacle
+ * @param why the cause as it is logged; empty when there is no obstacle
  * @param failures how many attempts in a row have failed, up to the number where the pause stops
  *     growing
  * @param triesAt when the next attempt begins

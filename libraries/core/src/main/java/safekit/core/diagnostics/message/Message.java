@@ -223,7 +223,7 @@ public enum Message {
     LINES_LOST(909, E, "heart", "<count> lines of this log are lost: <reason>"),
 
     /**
-     * Something changed the data while no fence protected it, for example a program that the
+     * Something changed the data while it was not write-protected, for example a program that the
      * machine started earlier than safeadmin.
      */
     CHANGED_UNFENCED(

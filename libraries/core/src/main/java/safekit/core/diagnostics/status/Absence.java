@@ -11,7 +11,7 @@ import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Severity;
 import safekit.core.diagnostics.problem.Text;
 
-/** Explains why a module does not do its part on a node, and what to type there. */
+/** Explains why a module is stopped or waiting on a node, and which command helps. */
 final class Absence {
 
     private Absence() {}

@@ -10,15 +10,15 @@ import safekit.core.base.Substate;
 import safekit.core.ha.generation.GenerationRecord;
 
 /**
- * What a node tells about one of its modules at this moment.
+ * What a node reports about one of its modules at this moment.
  *
  * @param copy how good the data in its replicated directories is
  * @param percent the progress of a resync, or -1. The primary measures and sends it; a {@link
  *     Verdict} has it in the condition of the secondary
  * @param rule the failover rule that holds the module in WAIT; for a stopped module, a label for
  *     the cause of the stop; or an empty text
- * @param end how a stopped module came to its end
- * @param why the last words of a module that ended by itself; for a waiting module, what keeps it
+ * @param end how the module was stopped
+ * @param why the last error of a module that ended by itself; for a waiting module, what keeps it
  *     from running the application; or an empty text
  * @param commit null if the module is stopped, replicates nothing, or runs an older version
  * @param protection null unless the module is a running mirror of a version that reports it
@@ -49,23 +49,23 @@ public record Condition(
         /** No node has newer data. */
         GOOD,
         /**
-         * The data was the same as on the other node when the two parted; the other node may have
-         * newer data now.
+         * The data was the same as on the other node when they were disconnected; the other node
+         * may have newer data now.
          */
         SAME,
         /** The other node has newer data. */
         OLD,
-        /** A copy broke off, so the data is a mixture of old and new. */
+        /** A resync was interrupted, so the data is a mixture of old and new. */
         MIXED
     }
 
-    /** How a module came to its end. */
+    /** How a module was stopped. */
     public enum End {
         /** The module runs. */
         RUNS,
         /** An administrator stopped the module. */
         ORDERED,
-        /** The module ended without an order. */
+        /** The module ended without a command. */
         BY_ITSELF,
         /** The module has not run since it was installed. */
         NEVER_RAN

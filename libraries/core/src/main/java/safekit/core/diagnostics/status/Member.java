@@ -14,7 +14,7 @@ import safekit.core.diagnostics.problem.Text;
 /**
  * What is known of one node of the cluster.
  *
- * @param silence why nothing is known of the node; empty when it is heard
+ * @param silence why nothing is known of the node; empty when it is reachable
  * @param modules the modules that are configured on the node
  * @param problems what the node has found to be wrong
  */
@@ -41,7 +41,7 @@ public record Member(
     /**
      * A module that is configured on the node.
      *
-     * @param condition null when the node does not tell it, because its version is older
+     * @param condition null when the node does not report it, because its version is older
      */
     public record ConfiguredModule(String module, Mode mode, @Nullable Condition condition) {}
 

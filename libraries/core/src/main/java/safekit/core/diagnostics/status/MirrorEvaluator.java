@@ -13,7 +13,7 @@ import safekit.core.diagnostics.problem.Severity;
 import safekit.core.diagnostics.problem.Text;
 import safekit.core.diagnostics.status.Condition.Copy;
 
-/** Judges one mirror module. */
+/** Evaluates the status of one mirror module. */
 final class MirrorEvaluator {
     private static final String OLD_DATA = "rfs_notuptodate_server";
     private static final String SAFE = "safe on both nodes";
@@ -79,7 +79,7 @@ final class MirrorEvaluator {
                         view.fix("", "quarantine list").when("when.afterwards"));
     }
 
-    /** Judges a mirror that one node serves. Returns true when the other node has the same data. */
+    /** Evaluates a mirror with one primary. Returns whether the other node has the same data. */
     private boolean withPrimary(String primary) {
         Condition there = view.condition(primary);
         List<String> others = new ArrayList<>(view.conditions().keySet());
@@ -165,7 +165,7 @@ final class MirrorEvaluator {
         return "on " + primary + " only";
     }
 
-    // ---- no node serves
+    // ---- no node is primary
 
     private String withoutPrimary() {
         List<String> blocked = view.nodes(Condition::hasObstacle);
@@ -266,7 +266,7 @@ final class MirrorEvaluator {
                 .fixedBy(toStart.stream().map(node -> view.fix(node, "start")).toList());
     }
 
-    /** Reports that both nodes served, and were stopped before they heard each other again. */
+    /** Reports a split brain in which both nodes were stopped before they reconnected. */
     private Problem unresolvedSplitBrain(List<String> nodes) {
         return ProblemCode.SPLIT_BRAIN_UNRESOLVED
                 .problem()

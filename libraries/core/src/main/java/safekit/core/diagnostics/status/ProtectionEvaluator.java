@@ -18,7 +18,7 @@ import safekit.core.diagnostics.problem.Text;
 import safekit.core.diagnostics.status.ProtectionState.Kind;
 import safekit.core.diagnostics.status.ProtectionSummary.Health;
 
-/** Judges whether a mirror's protection against split brain works. */
+/** Evaluates whether a mirror's protection against split brain works. */
 public final class ProtectionEvaluator {
 
     private final String module;

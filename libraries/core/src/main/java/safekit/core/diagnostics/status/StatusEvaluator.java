@@ -20,7 +20,10 @@ import safekit.core.diagnostics.problem.Severity;
 import safekit.core.diagnostics.problem.Suspension;
 import safekit.core.diagnostics.problem.Text;
 
-/** Judges what all nodes tell: who serves, whether the data is safe, and what is wrong. */
+/**
+ * Derives from the nodes' reports where each module is active, whether the data is safe, and what
+ * is wrong.
+ */
 public final class StatusEvaluator {
     private final String self;
     private final List<Member> members;
@@ -33,12 +36,12 @@ public final class StatusEvaluator {
     }
 
     /**
-     * What the nodes tell of one module, in the order of the cluster.
+     * What the nodes report about one module, in the order of the cluster.
      *
      * @param conditions the module's condition on each node
      * @param unreachable the nodes of which nothing is known
-     * @param legacy the nodes of an older version, which tell no condition
-     * @param lacking the nodes that are heard and do not have the module
+     * @param legacy the nodes of an older version, which report no condition
+     * @param lacking the nodes that are reachable and do not have the module
      * @param failoverOff for each node that does not take over at present, the reason
      * @param failed the nodes that report a failure of the application
      */
@@ -76,7 +79,7 @@ public final class StatusEvaluator {
         }
     }
 
-    /** The judgement of one module. */
+    /** The verdict on one module. */
     record ModuleVerdict(Verdict.Line line, List<Problem> problems) {}
 
     /**
@@ -308,7 +311,7 @@ public final class StatusEvaluator {
                 .anyMatch(off -> off != null && off.kind().equals(Suspension.DRAIN));
     }
 
-    /** Judges a farm or a light module. It is the same on each node and has no data. */
+    /** Evaluates a farm or a light module. It is the same on each node and has no data. */
     private ModuleVerdict farm(ModuleView view) {
         List<String> serving = view.nodes(each -> each.state().state().serves() && each.isReady());
         var found = new ArrayList<Problem>();

@@ -1,6 +1,6 @@
 /**
- * Answers {@code safekit status}. Each node tells the {@link Condition} of its modules. {@link
- * StatusEvaluator} looks at all of them and says who serves, whether the data is safe, what is
+ * Answers {@code safekit status}. Each node reports the {@link Condition} of its modules. {@link
+ * StatusEvaluator} derives from them where each module is active, whether the data is safe, what is
  * wrong and which command to type next. {@link Verdict} prints that for people.
  */
 package safekit.core.diagnostics.status;

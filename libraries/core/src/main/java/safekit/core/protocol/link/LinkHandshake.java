@@ -11,12 +11,12 @@ import safekit.core.protocol.wire.Hello;
 
 /**
  * What each side of a connection between two daemons sends first, in the clear. It proves nothing
- * yet: only who has the key of the cluster can read or write the messages that follow, because
- * their key depends on the cluster's key and on both handshakes.
+ * yet: only a holder of the cluster key can read or write the messages that follow, because their
+ * key depends on the cluster's key and on both handshakes.
  *
  * @param version the version of the writer
  * @param oldest the oldest version that the writer understands
- * @param key tells publicly which key of the cluster the writer has
+ * @param key the public id of the writer's cluster key
  * @param share its X25519 public key for this connection
  */
 public record LinkHandshake(int version, int oldest, int key, Bytes share) {
@@ -43,7 +43,7 @@ public record LinkHandshake(int version, int oldest, int key, Bytes share) {
         return buffer.array();
     }
 
-    /** Reads a handshake, and refuses the one of a side that does not understand ours. */
+    /** Reads a handshake, and refuses one of an incompatible version. */
     public static LinkHandshake read(byte[] bytes) throws Refused {
         var in = new Reader(ByteBuffer.wrap(bytes), false);
         if (in.i32("magic") != MAGIC) {

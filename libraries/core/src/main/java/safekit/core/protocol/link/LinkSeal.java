@@ -10,7 +10,8 @@ import safekit.core.protocol.wire.Sealer;
 
 /**
  * Encrypts or decrypts the messages in one direction of a connection between two daemons. Both
- * sides count them, so one that is missing, repeated or moved cannot be decrypted. Not thread-safe.
+ * sides count them, so one that is missing, replayed or reordered cannot be decrypted. Not
+ * thread-safe.
  */
 public final class LinkSeal {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
@@ -23,8 +24,8 @@ public final class LinkSeal {
     /**
      * Makes the seal for one direction of a connection.
      *
-     * @param agreed the key of this connection, which both handshakes have changed
-     * @param ofCaller whether the side that called writes these messages
+     * @param agreed the key of this connection, derived from both handshakes
+     * @param ofCaller whether the initiator writes these messages
      */
     public LinkSeal(ClusterKey agreed, boolean ofCaller) {
         key = agreed;

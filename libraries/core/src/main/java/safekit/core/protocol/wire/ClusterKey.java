@@ -57,12 +57,12 @@ public final class ClusterKey {
     }
 
     /**
-     * The key for one connection. It follows from this key and from a secret that only the two ends
-     * know (docs/decisions/012-stream-keys.md).
+     * The key for one connection. It is derived from this key and from a secret that only the two
+     * ends know (docs/decisions/012-stream-keys.md).
      *
      * @param shared the secret that the two ends have agreed on
-     * @param callShare what the calling side sent in public to agree on it
-     * @param answerShare what the answering side sent
+     * @param callShare the initiator's public key
+     * @param answerShare the responder's public key
      */
     public ClusterKey agreed(byte[] shared, byte[] callShare, byte[] answerShare) {
         byte[] info =
@@ -84,7 +84,7 @@ public final class ClusterKey {
         }
     }
 
-    /** A number that tells publicly which key this is. */
+    /** A fingerprint that identifies the key without revealing it. */
     public int id() {
         return id;
     }

@@ -20,7 +20,7 @@ public final class CopyCodec {
     private CopyCodec() {}
 
     /**
-     * Writes the header at the buffer's position and moves behind it. {@code length} bytes of data
+     * Writes the header at the buffer's position and advances past it. {@code length} bytes of data
      * must follow directly, either in this buffer or in the next one that the socket sends.
      */
     public static void header(
@@ -36,7 +36,7 @@ public final class CopyCodec {
         out.position(at + HEADER);
     }
 
-    /** Whether the fields fit together in an operation of this whole length. */
+    /** Whether the fields are consistent with the operation's total length. */
     static boolean isValid(ByteBuffer in, int at, int totalLength, boolean newer) {
         if (totalLength < HEADER) {
             return false;

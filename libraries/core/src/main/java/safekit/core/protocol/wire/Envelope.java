@@ -13,17 +13,17 @@ import safekit.core.protocol.bytes.Writer;
 /**
  * A whole message, with the header and protection around its body: a datagram, or the handshake of
  * a stream. Without a key a message has a header, a body and a checksum (CRC32C). With a key it has
- * a header, the id of the key and an encrypted body; nobody can change the header and the id
- * unnoticed (docs/protocol/heartbeat.md).
+ * a header, the id of the key and an encrypted body; the header and the id are authenticated
+ * (docs/protocol/heartbeat.md).
  *
  * @param header who sent what
  * @param body reads the body, which is already decrypted
  */
 public record Envelope(Header header, Reader body) {
-    /** The largest datagram in bytes. It passes any network without being cut. */
+    /** The largest datagram in bytes. It is small enough to avoid IP fragmentation. */
     public static final int DATAGRAM_MAX = 1200;
 
-    /** The most bytes that a message has beside its body. */
+    /** The maximum size of a message without its body. */
     public static final int OVERHEAD = Header.SIZE + 4 + Sealer.TAG;
 
     private static final int CHECKSUM = 4;

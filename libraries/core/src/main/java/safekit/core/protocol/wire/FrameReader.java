@@ -40,15 +40,15 @@ public final class FrameReader {
         newer = fromNewer;
     }
 
-    /** Takes only frames of this session from now on; 0 = frames outside a session. */
+    /** Accepts only frames of this session from now on; 0 = frames outside a session. */
     public void bind(long newSession) {
         session = newSession;
     }
 
     /**
-     * Takes the next whole frame between the buffer's position and limit, and moves behind it. A
-     * frame of another session is refused and skipped, and {@link #next} may be called again. After
-     * any other refusal the stream cannot be used any more.
+     * Reads the next complete frame between the buffer's position and limit, and advances past it.
+     * A frame of another session is refused and skipped, and {@link #next} may be called again.
+     * After any other refusal the stream cannot be used any more.
      *
      * @return false when the frame is not complete yet; then the position has not moved
      */

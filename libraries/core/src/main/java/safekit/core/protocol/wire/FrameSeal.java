@@ -7,8 +7,8 @@ import safekit.core.protocol.bytes.Refused;
 
 /**
  * Encrypts or decrypts the frames in one direction of a stream. Both sides count the frames, so one
- * that is missing, repeated or moved cannot be decrypted. The key depends on random numbers in both
- * handshakes, so a recorded stream is useless later. Not thread-safe.
+ * that is missing, replayed or reordered cannot be decrypted. The key depends on random numbers in
+ * both handshakes, so a recorded stream cannot be replayed. Not thread-safe.
  */
 public final class FrameSeal {
     /** The seal of a stream that is not encrypted. */
@@ -27,16 +27,16 @@ public final class FrameSeal {
     /**
      * Makes the seal for the frames that the sender of this handshake writes.
      *
-     * @param salt the random number of the side that called
-     * @param answerSalt the random number of the side that answered
+     * @param salt the initiator's nonce
+     * @param answerSalt the responder's nonce
      */
     public static FrameSeal of(ClusterKey key, Header handshake, long salt, long answerSalt) {
         return new FrameSeal(key, Scope.ofFrames(handshake, salt, answerSalt, 0));
     }
 
     /**
-     * Encrypts the bytes from {@code from} to {@code to} in place and puts the tag behind them. The
-     * buffer must have an array.
+     * Encrypts the bytes from {@code from} to {@code to} in place and appends the tag. The buffer
+     * must have an array.
      */
     void seal(ByteBuffer out, int start, int from, int to) {
         int base = out.arrayOffset();

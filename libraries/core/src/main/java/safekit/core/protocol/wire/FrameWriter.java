@@ -36,7 +36,7 @@ public final class FrameWriter {
     }
 
     /**
-     * Begins a frame at the buffer's position. The caller puts the content behind it.
+     * Begins a frame at the buffer's position. The caller appends the content.
      *
      * @param session the session that the frame belongs to; 0 = none yet
      * @param sequence the number of the first operation, else 0

@@ -17,8 +17,7 @@ import safekit.core.protocol.bytes.Writer;
  * @param oldest the oldest version that the writer understands
  * @param sealed whether what follows is encrypted
  * @param kind what the message is
- * @param channel the lan or connection, so that nobody can repeat a message on another one; 0 to
- *     255
+ * @param channel the lan or connection, which prevents a replay on another one; 0 to 255
  * @param module the id of the module, 0 = the cluster itself; 0 to 65535
  * @param node the sender's position in the cluster; 0 to 65535
  * @param cluster identifies the cluster configuration, see {@link #clusterOf}
@@ -50,10 +49,7 @@ public record Header(
     /** The first version of heartbeats whose writer seals its status for a rival. */
     static final int WITH_RIVAL_KEY = 3;
 
-    /**
-     * The version of all messages that carry a generation record, which has had its protection
-     * since.
-     */
+    /** The version of messages with a generation record. It added the record's protection. */
     public static final int NEWEST = 4;
 
     /** The oldest version that this code reads. */

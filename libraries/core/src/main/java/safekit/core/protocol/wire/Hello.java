@@ -9,18 +9,19 @@ import safekit.core.protocol.bytes.Refused;
 import safekit.core.protocol.bytes.Writer;
 
 /**
- * The handshake that each side of a stream sends first (docs/protocol/stream.md). The side that
- * calls begins, the other one answers. Version, node, incarnation and data id are in the header.
+ * The handshake that each side of a stream sends first (docs/protocol/stream.md). The initiator
+ * sends its own before the responder does. Version, node, incarnation and data id are in the
+ * header.
  *
  * @param nonce a new random number of this side
  * @param answers in an answer the caller's nonce, which proves that the answer is new; 0 in a call
  * @param protection how this side wants frames to be protected; both sides must want the same
  * @param share the X25519 public key of this side for this connection; empty without a key
  * @param frameMax the largest frame that this side accepts, in bytes
- * @param window how many operations may be on their way without an acknowledgement
+ * @param window how many operations may be in flight without an acknowledgement
  * @param extentSize the size of an extent in this side's logs, in bytes
  * @param lane which connection of the stream this is; an answer repeats the caller's
- * @param abilities one bit for each thing that this side can do beyond version 1
+ * @param abilities one bit for each feature beyond version 1 that this side supports
  */
 public record Hello(
         long nonce,
@@ -57,7 +58,7 @@ public record Hello(
     }
 
     /**
-     * Reads the content of a handshake frame. If the two sides do not fit together, it refuses the
+     * Reads the content of a handshake frame. If the two sides are incompatible, it refuses the
      * handshake with an explanation for both.
      */
     public static Received open(ByteBuffer payload, Identity me, Protection wanted, Seals seals)
@@ -90,10 +91,7 @@ public record Hello(
         return new Received(message.header(), hello);
     }
 
-    /**
-     * Checks that an answer belongs to our own handshake and is not an old one that somebody
-     * repeats.
-     */
+    /** Checks that an answer belongs to our own handshake and is not a replay. */
     public static void checkAnswer(Hello ours, Hello answer) throws Refused {
         if (answer.answers != ours.nonce) {
             throw new Refused(

@@ -16,8 +16,8 @@ import safekit.core.protocol.bytes.Refused;
 
 /**
  * This node's part in agreeing on a key for one connection (X25519, RFC 7748). Its secret is
- * forgotten after the handshake. So somebody who learns the key of the cluster or the module later
- * cannot read what was recorded before.
+ * discarded after the handshake, which gives forward secrecy: a cluster or module key that leaks
+ * later does not decrypt recorded traffic.
  */
 public final class KeyExchange {
     /** The name of the curve for key pairs. */
@@ -34,7 +34,7 @@ public final class KeyExchange {
         this.pair = pair;
     }
 
-    /** The public part, which the other node gets: 32 bytes, little endian. */
+    /** The public key for the peer: 32 bytes, little endian. */
     public Bytes open() {
         byte[] number = ((XECPublicKey) pair.getPublic()).getU().toByteArray();
         byte[] bytes = new byte[Hello.SHARE];
@@ -44,7 +44,7 @@ public final class KeyExchange {
         return Bytes.copyOf(bytes);
     }
 
-    /** The secret that both nodes share. Refuses a public part that no honest node would send. */
+    /** The secret that both nodes share. Refuses a weak public key. */
     public byte[] with(Bytes theirs) throws Refused {
         byte[] number = new byte[Hello.SHARE];
         byte[] little = theirs.toArray();

@@ -16,12 +16,12 @@ public enum Kind {
     LOCAL,
     /** The connections that stay with their node while buckets of a farm move. */
     CONNECTIONS,
-    /** What the nodes of the cluster tell about their modules. */
+    /** The table in which a node reports its modules. */
     TABLE,
     /** The resources of a mirror module that the failover rules on the other node need. */
     RESOURCES,
     /** A command for another node, or its answer. */
     ORDERS,
-    /** The status of a mirror module that serves, for a peer with another key or cluster. */
+    /** The status of a mirror's primary, for a peer with another key or cluster. */
     RIVAL
 }

@@ -26,9 +26,9 @@ public final class PinnedConnectionCodec {
 
     private PinnedConnectionCodec() {}
 
-    /** A question or a part of the answer. */
+    /** A request, or a part of the response. */
     public sealed interface Said {
-        /** The number of the view for which the connections are kept. */
+        /** The number of the view for which the connections are pinned. */
         long view();
     }
 

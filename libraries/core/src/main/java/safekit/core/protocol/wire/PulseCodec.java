@@ -16,20 +16,17 @@ import safekit.core.protocol.bytes.Refused;
 import safekit.core.protocol.bytes.Writer;
 
 /**
- * Writes and reads what each node of a farm or of the cluster sends with each pulse, as a datagram
- * of at most {@link Envelope#DATAGRAM_MAX} bytes (docs/protocol/membership.md).
+ * Writes and reads the membership heartbeat (pulse) of a farm or of the cluster, as a datagram of
+ * at most {@link Envelope#DATAGRAM_MAX} bytes (docs/protocol/membership.md).
  */
 public final class PulseCodec {
-    /** How many interfaces a node can tell about. */
+    /** How many interfaces a node can report. */
     public static final int INTERFACES = 8;
 
     /** Numbers of views are smaller than this. */
     private static final int VIEWS = Integer.MAX_VALUE;
 
-    /**
-     * The limit for numbers that count a node's life: large enough to last for ever, and far from
-     * an overflow.
-     */
+    /** The limit of a node's liveness counter: never reached, and far from an overflow. */
     private static final long LIFE_MAX = 1L << 62;
 
     private static final int MAC = 6;
@@ -37,7 +34,7 @@ public final class PulseCodec {
     private PulseCodec() {}
 
     /**
-     * A pulse, and how other nodes reach the sender on the networks of its virtual addresses.
+     * A pulse, and how other nodes reach the sender on the networks of its virtual IP addresses.
      *
      * @param interfaces one for each {@code <interface>} of the module, in the order of the file
      */

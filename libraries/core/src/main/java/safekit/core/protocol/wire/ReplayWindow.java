@@ -4,10 +4,10 @@ import safekit.core.protocol.bytes.Refusal;
 import safekit.core.protocol.bytes.Refused;
 
 /**
- * Refuses messages that arrived before, for one sender, kind and channel. Each message must have a
- * greater number than the last one, and a process of the sender is replaced only by one with a
- * greater incarnation. So incarnations must grow from process to process of a node, even if the
- * node loses its files. Not thread-safe.
+ * Refuses replayed messages, for one sender, kind and channel. Each message must have a greater
+ * number than the last one, and a process of the sender is replaced only by one with a greater
+ * incarnation. So incarnations must grow from process to process of a node, even if the node loses
+ * its files. Not thread-safe.
  */
 public final class ReplayWindow {
     private long incarnation;
@@ -15,7 +15,7 @@ public final class ReplayWindow {
 
     public ReplayWindow() {}
 
-    /** Takes the message or refuses it. Call this only for messages that were decrypted. */
+    /** Accepts the message or refuses it. Call this only for messages that were decrypted. */
     public void accept(Header header) throws Refused {
         int order = Long.compareUnsigned(header.incarnation(), incarnation);
         if (order < 0 || (order == 0 && header.sequence() <= sequence)) {

@@ -25,7 +25,7 @@ public final class ResourcesCodec {
 
     private ResourcesCodec() {}
 
-    /** What one datagram tells: resources of the process with this incarnation. */
+    /** The content of one datagram: resources of the process with this incarnation. */
     public record Told(long incarnation, Map<String, String> resources) {
         public Told {
             resources = Map.copyOf(resources);

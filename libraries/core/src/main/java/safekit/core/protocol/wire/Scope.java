@@ -6,11 +6,11 @@ import safekit.core.protocol.bytes.Writer;
 
 /**
  * Names the messages that share one encryption key: {@link Sealer} derives that key from the {@link
- * ClusterKey} and these fields. Two senders never have the same scope, nor has one sender at two
- * times. So no key is ever used twice with the same nonce.
+ * ClusterKey} and these fields. Two senders never have the same scope, and a sender never reuses
+ * one. So no key is ever used twice with the same nonce.
  *
- * @param salt for a stream the nonce of the side that called, 0 for datagrams
- * @param answerSalt for a stream the nonce of the side that answered, 0 for datagrams
+ * @param salt for a stream the initiator's nonce, 0 for datagrams
+ * @param answerSalt for a stream the responder's nonce, 0 for datagrams
  * @param epoch the upper half of the sequence numbers, so that one key encrypts at most 2^32
  *     messages
  */

@@ -48,10 +48,7 @@ public final class Sealer {
         }
     }
 
-    /**
-     * Whether this sealer is right for a sequence number. If not, another one is needed for its
-     * scope.
-     */
+    /** Whether this sealer has the epoch of a sequence number. Each epoch needs its own. */
     public boolean covers(long sequence) {
         return sequence >>> 32 == scope.epoch();
     }
@@ -63,7 +60,7 @@ public final class Sealer {
     /**
      * Encrypts {@code plain} into {@code out}, which needs {@link #TAG} bytes more.
      *
-     * @param associated bytes that are not encrypted but that nobody may change
+     * @param associated data that is authenticated but not encrypted
      */
     public void seal(long sequence, ByteBuffer associated, ByteBuffer plain, ByteBuffer out) {
         Check.that(covers(sequence), "a derived key seals at most 2^32 messages");
@@ -79,10 +76,9 @@ public final class Sealer {
     }
 
     /**
-     * Encrypts the bytes from {@code from} to {@code to} in place and puts the tag behind them.
+     * Encrypts the bytes from {@code from} to {@code to} in place and appends the tag.
      *
-     * @param associated the bytes from here to {@code from} are not encrypted, but nobody may
-     *     change them
+     * @param associated the bytes from here to {@code from} are authenticated but not encrypted
      */
     void sealInPlace(long sequence, byte[] bytes, int associated, int from, int to) {
         Check.that(covers(sequence), "a derived key seals at most 2^32 messages");
@@ -98,8 +94,7 @@ public final class Sealer {
     }
 
     /**
-     * Decrypts in place what {@link #sealInPlace} has encrypted. {@code to} is the position behind
-     * the tag.
+     * Decrypts in place what {@link #sealInPlace} has encrypted. {@code to} is the end of the tag.
      */
     void openInPlace(long sequence, byte[] bytes, int associated, int from, int to) throws Refused {
         checkSealed(sequence, to - from);

@@ -57,7 +57,7 @@ public final class Seals {
         return sealer;
     }
 
-    /** The sealer for a message with this header, whoever has really written it. */
+    /** The sealer for a message with this header, which has not been authenticated yet. */
     Sealer toRead(ClusterKey with, Header header) {
         Scope scope = Scope.of(header);
         Sealer sealer = readers.get(scope);

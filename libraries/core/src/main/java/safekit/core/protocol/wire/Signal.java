@@ -58,14 +58,14 @@ public sealed interface Signal {
     /**
      * The secondary asks the primary to compare all files.
      *
-     * @param number names the question
+     * @param number identifies the request
      */
     record Verify(long number) implements Signal {}
 
     /**
      * The comparison has ended, and all differences were sent.
      *
-     * @param number the number of the question
+     * @param number the number of the request
      * @param files how many files were compared
      * @param bytes how much data they have
      * @param problem why not everything was compared; empty when everything was
@@ -95,7 +95,7 @@ public sealed interface Signal {
          * ones at the end.
          */
         public enum Which {
-            /** What has changed since the two nodes parted. */
+            /** What has changed since the nodes were last in sync. */
             CHANGES,
             /** What may be on one disk only. */
             ACTIVITY,

@@ -25,20 +25,20 @@ import safekit.core.protocol.bytes.Refused;
 import safekit.core.protocol.bytes.Writer;
 
 /**
- * Writes and reads what each node tells the others about its modules ({@link MemberTable}). A table
- * is cut into parts that fit into a datagram (docs/protocol/membership.md).
+ * Writes and reads what each node reports to the others about its modules ({@link MemberTable}). A
+ * table is cut into parts that fit into a datagram (docs/protocol/membership.md).
  */
 public final class TableCodec {
     /**
-     * The version of the table. A reader of version 1 skips the fields that were added behind its
+     * The version of the table. A reader of version 1 skips the fields that were added after its
      * own.
      */
     private static final int VERSION = 6;
 
-    /** The version since which nodes tell the state of their modules. */
+    /** The version since which nodes report the state of their modules. */
     private static final int WITH_CONDITIONS = 3;
 
-    /** The version since which nodes tell the numbers of configurations. */
+    /** The version since which nodes report configuration versions. */
     private static final int WITH_CONFIG_VERSIONS = 4;
 
     /** The version since which nodes report their problems. */
@@ -54,10 +54,10 @@ public final class TableCodec {
 
     private static final int CONDITION = 500;
 
-    /** For how many modules a node tells the state; only people need it. */
+    /** The maximum number of module states in a table. They are only displayed. */
     private static final int CONDITIONS = 64;
 
-    /** How many modules a node can tell about. Those beyond are left out. */
+    /** How many modules a node can report. Those beyond are left out. */
     public static final int MODULES = 1000;
 
     /** The most parts of a table. */
@@ -83,7 +83,7 @@ public final class TableCodec {
     /**
      * One part of the table of one node. The node itself sends it, or another one that has it.
      *
-     * @param life the number of the sender's life now, by which others recognise old messages
+     * @param life the sender's liveness counter, by which receivers detect old messages
      * @param wanted the nodes whose tables the sender lacks, bit n = node n
      * @param about the node that the table is about, in the order of the cluster
      * @param version grows with each change of that table, also from process to process
@@ -279,7 +279,7 @@ public final class TableCodec {
         var all = ByteBuffer.allocate(pieces.stream().mapToInt(Bytes::length).sum());
         pieces.forEach(piece -> all.put(piece.toArray()));
         all.flip();
-        // The node that sends the table on may have an older version than the one that wrote it, so
+        // The node that relays the table may have an older version than the one that wrote it, so
         // the table has its own version.
         int version = new Reader(all, false).u16("version");
         var in = new Reader(all, version > VERSION);
