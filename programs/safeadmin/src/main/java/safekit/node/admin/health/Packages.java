@@ -82,7 +82,7 @@ final class Packages {
                                                         : "/usr" + file))
                         .toList();
         if (!paths.isEmpty()) {
-            Program.output(NOT_FOUND, List.of("dpkg-query", "-S", "--"), paths)
+            SystemQuery.output(NOT_FOUND, List.of("dpkg-query", "-S", "--"), paths)
                     .lines()
                     .filter(line -> line.contains(": /") && !line.startsWith("diversion "))
                     .forEach(line -> names.add(line.replaceFirst("[:,].*", "")));
@@ -92,7 +92,7 @@ final class Packages {
         var configFiles = new ArrayList<String>();
         boolean installed = false;
         String output =
-                Program.output(
+                SystemQuery.output(
                         NOT_FOUND, List.of("dpkg-query", "-W", format, "--"), List.copyOf(names));
         for (String line : output.lines().toList()) {
             String[] fields = line.split("\t", -1);
@@ -115,9 +115,9 @@ final class Packages {
         String format = "--queryformat=%{NAME}\\t%{EVR}\\n";
         var output = new StringBuilder();
         output.append(
-                Program.output(NOT_FOUND, List.of("rpm", "-qa", format, "--"), patterns(service)));
+                SystemQuery.output(NOT_FOUND, List.of("rpm", "-qa", format, "--"), patterns(service)));
         for (String file : files) {
-            output.append(Program.output(NOT_FOUND, List.of("rpm", "-qf", format), List.of(file)));
+            output.append(SystemQuery.output(NOT_FOUND, List.of("rpm", "-qf", format), List.of(file)));
         }
         String installer = Files.exists(Path.of("/usr/bin/zypper")) ? "zypper" : "dnf";
         var packages = new ArrayList<Fact>();
@@ -130,7 +130,7 @@ final class Packages {
             }
         }
         String listed =
-                names.isEmpty() ? "" : Program.output(NOT_FOUND, List.of("rpm", "-qc"), names);
+                names.isEmpty() ? "" : SystemQuery.output(NOT_FOUND, List.of("rpm", "-qc"), names);
         return new Installed(
                 version, packages, listed.lines().filter(line -> line.startsWith("/")).toList());
     }

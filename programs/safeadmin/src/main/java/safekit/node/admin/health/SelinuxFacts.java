@@ -40,7 +40,7 @@ final class SelinuxFacts {
                 config.directories().stream().map(ReplicatedDirectory::directory).toList();
         if (!directories.isEmpty() && denials.stream().anyMatch(SelinuxDenial::onFuse)) {
             Pattern.compile("\\w+:\\w+:(\\w+)\\S* ([^\0]+)")
-                    .matcher(Program.output(1, LABELS, directories))
+                    .matcher(SystemQuery.output(1, LABELS, directories))
                     .results()
                     .forEach(found -> types.put(found.group(2), found.group(1)));
         }

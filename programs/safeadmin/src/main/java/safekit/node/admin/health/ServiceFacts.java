@@ -155,7 +155,7 @@ final class ServiceFacts {
     private static Service describe(ResolvedService service) throws IOException {
         var units = new ArrayList<Unit>();
         for (SystemdUnit unit : service.allUnits()) {
-            List<String> details = Program.output(0, SHOW, List.of(unit.id())).lines().toList();
+            List<String> details = SystemQuery.output(0, SHOW, List.of(unit.id())).lines().toList();
             units.add(new Unit(unit, !service.units().contains(unit), details));
         }
         return new Service(service.name(), units);

@@ -9,11 +9,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Runs a program that only queries the system. */
-final class Program {
+final class SystemQuery {
     /** Longer than the health check waits, so that a slow answer can still be cached. */
     private static final long TIMEOUT_SECONDS = 30;
 
-    private Program() {}
+    private SystemQuery() {}
 
     /**
      * Returns the standard output.
