@@ -8,11 +8,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.locks.LockSupport;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.core.replication.backup.BackupPlan;
 import safekit.core.replication.backup.DataSize;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Poll;
 import safekit.linux.file.FileTree;
 import safekit.node.admin.install.History;
 import safekit.node.home.ModuleHome;
@@ -30,19 +31,9 @@ record BackupWriter(Restic restic, ModuleHome module, BackupPlan plan) {
         packConfiguration();
         removeStaleLocks();
         String run = Snapshot.RUN + UUID.randomUUID();
-        var command =
-                new ArrayList<>(
-                        List.of(
-                                module.home().safe().resolve("safekit").toString(),
-                                "backup",
-                                "run",
-                                "-m",
-                                module.name(),
-                                "--spool",
-                                "" + plan.spoolMib(),
-                                "-t",
-                                "" + plan.seconds(),
-                                "--"));
+        String safekit = module.home().safe().resolve("safekit").toString();
+        var command = new ArrayList<>(List.of(safekit, "backup", "run", "-m", module.name()));
+        command.addAll(List.of("--spool", "" + plan.spoolMib(), "-t", "" + plan.seconds(), "--"));
         command.addAll(List.of("nice", "restic", "backup", "--quiet", host(), parent(node)));
         command.add("--tag=" + String.join(",", Snapshot.INCOMPLETE, Snapshot.NODE + node, run));
         command.add("--tag=" + Snapshot.ALLOCATED + size.allocated());
@@ -60,14 +51,12 @@ record BackupWriter(Restic restic, ModuleHome module, BackupPlan plan) {
             throw failed;
         }
         markComplete(run);
-        return restic.list(Restic.SHORT).backups().stream()
-                .filter(each -> each.has(run))
-                .findFirst()
-                .orElseThrow(
-                        () ->
-                                new CommandFailed(
-                                        Code.FAILED,
-                                        "the new backup is missing from the repository"));
+        for (Snapshot each : restic.list(Restic.SHORT).backups()) {
+            if (each.has(run)) {
+                return each;
+            }
+        }
+        throw new CommandFailed(Code.FAILED, "the new backup is missing from the repository");
     }
 
     private void packConfiguration() throws IOException {
@@ -93,16 +82,15 @@ record BackupWriter(Restic restic, ModuleHome module, BackupPlan plan) {
 
     /** Any lock prevents the tag. Only an exclusive one prevents the receipt, and is waited for. */
     private void markComplete(String run) throws IOException, CommandFailed {
-        long deadline = System.nanoTime() + longTimeout().toNanos();
+        Deadline deadline = Deadline.after(longTimeout());
         try {
             tagComplete(run);
         } catch (CommandFailed failed) {
             requireLock(failed);
             while (!addReceipt(run)) {
-                if (System.nanoTime() - deadline > 0) {
+                if (!Poll.again(deadline, LOCK_POLL)) {
                     throw failed;
                 }
-                LockSupport.parkNanos(LOCK_POLL.toNanos());
                 removeStaleLocks();
             }
         }

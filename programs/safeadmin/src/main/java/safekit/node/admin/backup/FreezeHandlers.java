@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.locks.LockSupport;
 import safekit.api.CommandFailed;
 import safekit.api.Parameter;
 import safekit.api.Problem.Code;
@@ -12,6 +11,7 @@ import safekit.api.backup.FrozenDirectories;
 import safekit.api.catalog.BackupOperations;
 import safekit.api.catalog.MaintenanceOperations;
 import safekit.core.replication.backup.BackupPlan;
+import safekit.linux.concurrent.Poll;
 import safekit.node.admin.operation.Call;
 import safekit.node.order.BackupWords;
 
@@ -55,14 +55,9 @@ record FreezeHandlers(Mirrors mirrors) {
 
     private void await(BackupWords.State wanted, Call call, String failure) throws CommandFailed {
         while (true) {
-            var state =
-                    BackupWords.State.valueOf(
-                            ask(
-                                            call,
-                                            failure,
-                                            BackupWords.STATE,
-                                            "" + call.get(BackupOperations.ID))
-                                    .strip());
+            String answer =
+                    ask(call, failure, BackupWords.STATE, "" + call.get(BackupOperations.ID));
+            var state = BackupWords.State.valueOf(answer.strip());
             if (state == wanted) {
                 return;
             }
@@ -70,7 +65,7 @@ record FreezeHandlers(Mirrors mirrors) {
                 throw new CommandFailed(Code.CANCELLED, failure)
                         .because("the command was interrupted");
             }
-            LockSupport.parkNanos(POLL.toNanos());
+            Poll.pause(POLL);
         }
     }
 

@@ -22,6 +22,7 @@ import safekit.core.base.BucketUrl;
 import safekit.core.replication.backup.BackupPlan;
 import safekit.core.replication.backup.DataSize;
 import safekit.linux.file.FileTree;
+import safekit.linux.process.Program;
 import safekit.node.admin.operation.Json;
 import safekit.node.bucket.BucketAccess;
 import safekit.node.home.ModuleHome;
@@ -172,14 +173,8 @@ final class Restic {
                             : "it needs %d MiB, including any holes in sparse files, which restic keeps only since version 0.15"
                                     .formatted(needed >> 20));
         }
-        var arguments =
-                new ArrayList<>(
-                        List.of(
-                                "restore",
-                                backup.id(),
-                                "--verify",
-                                "--no-lock",
-                                "--target=" + target));
+        var arguments = new ArrayList<>(List.of("restore", backup.id(), "--verify", "--no-lock"));
+        arguments.add("--target=" + target);
         if (sparse) {
             arguments.add("--sparse");
         }
@@ -190,6 +185,7 @@ final class Restic {
                     if (sparse && target.toFile().getUsableSpace() < DataSize.reserve(free)) {
                         throw tooLarge;
                     }
+                    return true;
                 });
     }
 
@@ -211,11 +207,12 @@ final class Restic {
     }
 
     Programs.Output run(Duration timeout, String... arguments) throws IOException, CommandFailed {
-        return run(timeout, List.of(arguments), () -> {});
+        return run(timeout, List.of(arguments), () -> true);
     }
 
     /** restic skips what it cannot read with a warning and exit code 0, so warnings are shown. */
-    private Programs.Output run(Duration timeout, List<String> arguments, Programs.Watch watch)
+    private Programs.Output run(
+            Duration timeout, List<String> arguments, Program.Watch<CommandFailed> watch)
             throws IOException, CommandFailed {
         Programs.Output output =
                 programs.run(

@@ -27,9 +27,11 @@ import safekit.core.base.ModuleState;
 import safekit.core.config.module.replication.Image;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.diagnostics.status.Condition;
+import safekit.linux.concurrent.Deadline;
 import safekit.linux.file.FileTree;
 import safekit.linux.process.OpenPaths;
 import safekit.linux.process.ProcessEntry;
+import safekit.linux.process.Program;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 
@@ -143,11 +145,8 @@ final class Restore {
             return true;
         }
         boolean owesStart = marks.owesStart(module);
-        for (ClusterStatus.Module each :
-                handlers.invoke(
-                                MonitoringOperations.STATUS.arguments().with(Common.MODULE, module),
-                                call)
-                        .modules()) {
+        var status = MonitoringOperations.STATUS.arguments().with(Common.MODULE, module);
+        for (ClusterStatus.Module each : handlers.invoke(status, call).modules()) {
             for (ClusterStatus.Instance instance : each.nodes()) {
                 if (Set.of("PRIM", "ALONE", "SECOND").contains(instance.state())
                         || (instance.state().equals("WAIT") && !owesStart)) {
@@ -303,14 +302,9 @@ final class Restore {
                         scratch, PosixFilePermissions.fromString("rwxr-xr-x"));
                 Duration timeout =
                         Duration.ofSeconds(store.required(call.module()).plan().seconds());
-                call.scriptOutput(
-                        new Programs(scratch, Map.of(), call)
-                                .run(
-                                        "the check",
-                                        timeout,
-                                        List.of("sh", "-c", call.get(BackupOperations.CHECK)))
-                                .text()
-                                .getBytes(UTF_8));
+                List<String> check = List.of("sh", "-c", call.get(BackupOperations.CHECK));
+                var output = new Programs(scratch, Map.of(), call).run("the check", timeout, check);
+                call.scriptOutput(output.text().getBytes(UTF_8));
             }
         } finally {
             removeScratch(scratch, call);
@@ -320,11 +314,8 @@ final class Restore {
 
     /** The check may have left something mounted there. */
     private static void removeScratch(Path scratch, Call call) throws IOException {
-        Process removal =
-                new ProcessBuilder("rm", "-rf", "--one-file-system", scratch.toString())
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start();
-        if (removal.onExit().join().exitValue() != 0) {
+        Program removal = Program.of("rm", "-rf", "--one-file-system", scratch.toString());
+        if (!removal.run(Deadline.UNLIMITED).succeeded()) {
             call.warnWithLabel(scratch + " could not be removed. Is something mounted there?");
         }
     }

@@ -23,6 +23,7 @@ import safekit.core.config.risk.ConfigChange;
 import safekit.core.config.risk.Risks;
 import safekit.core.diagnostics.problem.Language;
 import safekit.core.diagnostics.problem.Text;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.net.AddressProbe;
 import safekit.node.admin.install.ModuleContexts;
 import safekit.node.admin.supervision.ModuleStates;
@@ -174,9 +175,7 @@ public final class ChangeTrial {
                 checker instanceof Checker.Custom custom
                         ? () -> canRun(custom, scripts) ? Probe.UP : Probe.DOWN
                         : Probe.of(checker, services.home().authorities());
-        return CompletableFuture.supplyAsync(
-                        probe::result,
-                        Thread.ofPlatform().name("trial of " + checker.resource()).daemon()::start)
+        return Threads.supply("trial of " + checker.resource(), probe::result)
                 .completeOnTimeout(
                         Probe.Answer.down(Text.of("timeout")), CHECKER_SECONDS, TimeUnit.SECONDS);
     }

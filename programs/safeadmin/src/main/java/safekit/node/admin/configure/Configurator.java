@@ -16,12 +16,14 @@ import safekit.core.config.compare.SharedSettings;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.network.Fencing;
 import safekit.core.diagnostics.problem.Language;
+import safekit.core.ha.farm.MemberTable;
 import safekit.core.ha.protection.Protection;
 import safekit.node.address.VirtualAddresses;
 import safekit.node.admin.install.Configuration;
 import safekit.node.admin.install.FreedDirectories;
 import safekit.node.admin.install.History;
 import safekit.node.admin.install.Modules;
+import safekit.node.admin.supervision.ExclusiveWork;
 import safekit.node.admin.supervision.RunningModule;
 import safekit.node.admin.supervision.Supervisor;
 import safekit.node.cluster.Cluster;
@@ -42,7 +44,6 @@ public final class Configurator {
     private final Modules modules;
     private final Supervisor supervisor;
     private final Configuration configuration;
-    private final History history;
 
     public Configurator(Services services, InstallLock lock) {
         this.services = services;
@@ -50,7 +51,6 @@ public final class Configurator {
         modules = services.modules();
         supervisor = services.supervisor();
         configuration = new Configuration(services.home(), modules);
-        history = new History(services.home());
     }
 
     /** Rolls back what a crash of safeadmin has interrupted. */
@@ -80,13 +80,8 @@ public final class Configurator {
             throws IOException, CommandFailed {
         ModuleHome module = modules.required(name);
         Path scripts = module.current().resolve("bin");
-        var trial =
-                new ChangeTrial(
-                        services,
-                        name,
-                        next,
-                        ChangeTrial.changesStartScripts(module, scripts),
-                        Language.ENGLISH);
+        boolean changesStart = ChangeTrial.changesStartScripts(module, scripts);
+        var trial = new ChangeTrial(services, name, next, changesStart, Language.ENGLISH);
         var findings = new ArrayList<>(trial.servicesAndAddresses());
         findings.addAll(trial.checkers(scripts));
         findings.forEach(each -> reporter.warn(each.text()));
@@ -96,13 +91,6 @@ public final class Configurator {
                             "this configuration of %s is likely to cause an outage".formatted(name))
                     .advise("correct it, or repeat the command with --force to apply it anyway");
         }
-    }
-
-    /** A delivery has tried the change on all nodes before any of them applies it. */
-    private Configuration.Review review(ConfigRequest request, Reporter reporter) {
-        return request.isDelivery()
-                ? _ -> {}
-                : next -> tryChange(request.module(), next, request.isStrict(), reporter);
     }
 
     /**
@@ -121,22 +109,19 @@ public final class Configurator {
             throws IOException, CommandFailed {
         List<String> protectedOn =
                 services.nodes().tables().stream()
-                        .filter(
-                                table ->
-                                        table.modules().stream()
-                                                .anyMatch(
-                                                        each ->
-                                                                each.name().equals(name)
-                                                                        && SharedSettings
-                                                                                .isProtected(
-                                                                                        each
-                                                                                                .shared())))
+                        .filter(table -> isProtected(table, name))
                         .map(table -> table.confinfo().node())
                         .toList();
         var change =
                 new ProtectionCheck.Change(
                         name, modules.readable(name), next, pair, onBoth, protectedOn);
         new ProtectionCheck(services.home(), services.cluster().required()).check(change, reporter);
+    }
+
+    private static boolean isProtected(MemberTable table, String module) {
+        return table.modules().stream()
+                .filter(each -> each.name().equals(module))
+                .anyMatch(each -> SharedSettings.isProtected(each.shared()));
     }
 
     /** Answers the other node, which is about to change the module's protection. */
@@ -164,12 +149,8 @@ public final class Configurator {
         if (next != null && !request.isDelivery()) {
             String peer = request.peer();
             boolean isNamed = peer != null && cluster.config().nodes().contains(peer);
-            requireProtection(
-                    name,
-                    next,
-                    isNamed ? List.of(cluster.ownNode(), peer) : List.of(),
-                    false,
-                    reporter);
+            List<String> pair = isNamed ? List.of(cluster.ownNode(), peer) : List.of();
+            requireProtection(name, next, pair, false, reporter);
         }
         // A starting process reads the configuration, and could keep one that is then refused.
         supervisor.questions().awaitProcess(name);
@@ -203,17 +184,10 @@ public final class Configurator {
         supervisor.whileNoneStarts(
                 name,
                 () -> {
-                    configuration.config(
-                            name,
-                            cluster,
-                            request.environment(),
-                            process,
-                            review(request, reporter),
-                            reporter);
-                    history.keep(module, request.author());
+                    activate(module, cluster, request, process, reporter);
                     switches.addAll(UserSetting.reset(module));
                 });
-        supervisor.settings().lifeChecks().reconfigured(name, supervisor.settings());
+        supervisor.updateHangTimeout(name);
         supervisor.settings().bootConfigured(module);
         services.publish().run();
         Firewall.open(module, reporter);
@@ -231,14 +205,7 @@ public final class Configurator {
         new IdAdoption(services).adopt(request, reporter);
         ModuleConfig previous = previous(module);
         List<Path> before = FreedDirectories.of(previous);
-        configuration.config(
-                name,
-                cluster,
-                request.environment(),
-                Configuration.User.NOBODY,
-                review(request, reporter),
-                reporter);
-        history.keep(module, request.author());
+        activate(module, cluster, request, null, reporter);
         VirtualAddresses.removeAll(module, previous);
         if (previous != null
                 && (ProtectionCheck.arbiter(previous) != null || previous.fencing() != null)) {
@@ -257,6 +224,23 @@ public final class Configurator {
         } finally {
             supervisor.configurationChanged(name, true);
         }
+    }
+
+    private void activate(
+            ModuleHome module,
+            Cluster cluster,
+            ConfigRequest request,
+            @Nullable RunningModule process,
+            Reporter reporter)
+            throws IOException, CommandFailed {
+        String name = module.name();
+        // A delivery has tried the change on all nodes before any of them applies it.
+        Configuration.Review review =
+                request.isDelivery()
+                        ? _ -> {}
+                        : next -> tryChange(name, next, request.isStrict(), reporter);
+        configuration.config(name, cluster, request.environment(), process, review, reporter);
+        new History(services.home()).keep(module, request.author());
     }
 
     /** Their values describe the previous configuration. The next run sets those that apply. */
@@ -304,11 +288,17 @@ public final class Configurator {
     /** Removes the active configuration of a stopped module. */
     public void deconfigure(String name, Reporter reporter) throws IOException, CommandFailed {
         services.stops().awaitEnd(name, "deconfig", reporter);
+        changeStopped(name, reporter, () -> release(name, reporter));
+    }
+
+    /** Changes a stopped module under the install lock, then informs the other nodes. */
+    void changeStopped(String name, Reporter reporter, ExclusiveWork change)
+            throws IOException, CommandFailed {
         lock.run(
                 name,
                 reporter,
                 () -> {
-                    supervisor.whileStopped(name, () -> release(name, reporter));
+                    supervisor.whileStopped(name, change);
                     services.publish().run();
                 });
     }

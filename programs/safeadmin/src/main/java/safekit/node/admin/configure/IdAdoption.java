@@ -6,7 +6,6 @@ import java.util.Map;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.core.config.compare.ModuleIds;
-import safekit.node.admin.install.Installation;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.supervision.Supervisor;
 import safekit.node.local.Reporter;
@@ -58,7 +57,7 @@ record IdAdoption(Services services) {
     private void renumber(String name, int id, Reporter reporter)
             throws IOException, CommandFailed {
         Modules modules = services.modules();
-        new Installation(services.home(), modules).renumber(name, id);
+        modules.writeId(modules.required(name), id);
         boolean configured = modules.isConfigured(name);
         services.supervisor().configurationChanged(name, configured);
         if (configured) {

@@ -1,12 +1,13 @@
 package safekit.node.admin.configure;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.api.job.JobSummary;
+import safekit.linux.concurrent.Poll;
 import safekit.node.admin.supervision.ExclusiveWork;
 import safekit.node.local.Reporter;
 
@@ -15,7 +16,7 @@ import safekit.node.local.Reporter;
  * addresses are checked against those of the other modules. Thread-safe, but not reentrant.
  */
 public final class InstallLock {
-    private static final long POLL_NANOS = 50_000_000;
+    private static final Duration POLL = Duration.ofMillis(50);
 
     private final AtomicReference<@Nullable Holder> holder = new AtomicReference<>();
 
@@ -71,7 +72,7 @@ public final class InstallLock {
                 announced = other;
                 reporter.warn(other.notice());
             }
-            LockSupport.parkNanos(POLL_NANOS);
+            Poll.pause(POLL);
             if (reporter.isAbandoned()) {
                 throw new CommandFailed(
                         Problem.Code.CANCELLED,

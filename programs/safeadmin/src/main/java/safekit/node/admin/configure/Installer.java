@@ -18,45 +18,26 @@ import safekit.linux.file.DurableFile;
 import safekit.node.admin.install.EditableFiles;
 import safekit.node.admin.install.History;
 import safekit.node.admin.install.Installation;
-import safekit.node.admin.install.RetainedQuarantines;
+import safekit.node.admin.install.Modules;
 import safekit.node.admin.install.TemporaryArchive;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Reporter;
 
 /** Creates, replaces and removes the edited files of modules, under the lock. Thread-safe. */
-public final class Installer {
+public record Installer(Services services, InstallLock lock, Configurator configurator) {
     private static final int KEY_BYTES = 32;
-
-    private final Services services;
-    private final InstallLock lock;
-    private final Configurator configurator;
-    private final Installation installation;
-
-    public Installer(Services services, InstallLock lock, Configurator configurator) {
-        this.services = services;
-        this.lock = lock;
-        this.configurator = configurator;
-        installation = new Installation(services.home(), services.modules());
-    }
 
     /** See {@link Installation#install}. The module must not be running. */
     public InstalledModule install(
             String name, @Nullable String file, int id, boolean reinstall, Reporter reporter)
             throws IOException, CommandFailed {
         var result = new ArrayList<Installation.Installed>();
-        lock.run(
+        configurator.changeStopped(
                 name,
                 reporter,
                 () -> {
                     var taken = services.idsElsewhere().get();
-                    services.supervisor()
-                            .whileStopped(
-                                    name,
-                                    () ->
-                                            result.add(
-                                                    installation.install(
-                                                            name, file, id, reinstall, taken)));
-                    services.publish().run();
+                    result.add(installation().install(name, file, id, reinstall, taken));
                 });
         Installation.Installed done = result.getFirst();
         reporter.step("Module %s installed with id %d".formatted(name, done.id()));
@@ -114,25 +95,23 @@ public final class Installer {
     public void uninstall(String name, boolean discard, Reporter reporter)
             throws IOException, CommandFailed {
         services.stops().awaitEnd(name, "uninstall", reporter);
-        lock.run(
-                name,
-                reporter,
-                () -> {
-                    services.supervisor().whileStopped(name, () -> remove(name, discard, reporter));
-                    services.publish().run();
-                });
+        configurator.changeStopped(name, reporter, () -> remove(name, discard, reporter));
     }
 
     private void remove(String name, boolean discard, Reporter reporter)
             throws IOException, CommandFailed {
         List<Path> directories = configurator.release(name, reporter);
         if (discard) {
-            installation.discard(name, directories);
+            installation().discard(name, directories);
             return;
         }
         ModuleHome module = services.modules().required(name);
-        Path keyless = installation.uninstall(name, directories);
-        RetainedQuarantines.report(module, reporter);
+        Path keyless = installation().uninstall(name, directories);
+        if (Files.exists(module.quarantine())) { // Quarantines hold users' data, so they stay.
+            reporter.step(
+                    "The quarantines of %s stay in %s. To restore or purge them, install the module again."
+                            .formatted(name, module.quarantine()));
+        }
         if (keyless != null) {
             reporter.warn(
                     "%s does not hold the key of the module: to install it again, copy conf/modulekey.dat from the other node"
@@ -202,6 +181,10 @@ public final class Installer {
     }
 
     private Path keyFile(String name) throws IOException, CommandFailed {
-        return services.modules().required(name).current().resolve("conf/modulekey.dat");
+        return services.modules().required(name).current().resolve(Modules.KEY_FILE);
+    }
+
+    private Installation installation() {
+        return new Installation(services.home(), services.modules());
     }
 }

@@ -262,7 +262,7 @@ public record ProtectionCheck(Home home, Cluster cluster) {
                         : fencing != null
                                 ? fencing.devices().stream().map(Fencing.Device::node).toList()
                                 : reached;
-        String arbiter = node(arbiter(change.next()));
+        String arbiter = arbiter(change.next()) instanceof Arbiter named ? named.name() : "";
         List<String> candidates =
                 reached.stream()
                         .filter(n -> likely.contains(n) && (!kept.isEmpty() || !n.equals(arbiter)))
@@ -275,9 +275,5 @@ public record ProtectionCheck(Home home, Cluster cluster) {
 
     private List<String> others(List<String> nodes) {
         return nodes.stream().filter(node -> !node.equals(cluster.ownNode())).toList();
-    }
-
-    private static String node(@Nullable Arbiter arbiter) {
-        return arbiter == null ? "" : arbiter.name();
     }
 }

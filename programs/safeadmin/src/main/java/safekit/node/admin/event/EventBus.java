@@ -7,7 +7,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -16,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.event.Event;
 import safekit.api.job.JobSummary;
 import safekit.core.web.RateLimit;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Poll;
 import safekit.node.event.EventBuffer;
 import safekit.node.event.StoreEvents;
 import safekit.node.event.Subscription;
@@ -81,11 +82,10 @@ public final class EventBus implements AutoCloseable {
             Consumer<List<Event>> sink) {
         subscribers.incrementAndGet();
         try {
-            stream(
-                    buffer.subscribe(after, filter),
-                    cancelled,
-                    true,
-                    events -> sink.accept(events.stream().map(this::withNodeName).toList()));
+            Subscription subscription = buffer.subscribe(after, filter);
+            Consumer<List<Event>> named =
+                    events -> sink.accept(events.stream().map(this::withNodeName).toList());
+            Interrupts.run(() -> stream(subscription, cancelled, true, named));
         } finally {
             subscribers.decrementAndGet();
         }
@@ -102,28 +102,24 @@ public final class EventBus implements AutoCloseable {
     public void followLocal(
             @Nullable String after, BooleanSupplier cancelled, Consumer<Event> sink) {
         long changes = clusterChanges.get();
-        stream(
-                buffer.subscribe(after, event -> isLocal(event) && event.type() != Event.Type.NODE),
-                () -> cancelled.getAsBoolean() || clusterChanges.get() != changes,
-                false,
-                events -> events.forEach(sink));
+        Subscription subscription =
+                buffer.subscribe(after, event -> isLocal(event) && event.type() != Event.Type.NODE);
+        BooleanSupplier ended = () -> cancelled.getAsBoolean() || clusterChanges.get() != changes;
+        Interrupts.run(() -> stream(subscription, ended, false, events -> events.forEach(sink)));
     }
 
     private void stream(
             Subscription subscription,
             BooleanSupplier cancelled,
             boolean paced,
-            Consumer<List<Event>> sink) {
-        try {
-            opened.await();
-            List<Event> events = subscription.next(IDLE);
-            while (events != null && !cancelled.getAsBoolean()) {
-                boolean waits = paced && subscribers.get() > UNPACED_SUBSCRIBERS;
-                sink.accept(waits ? afterTurn(subscription, events) : events);
-                events = cancelled.getAsBoolean() ? null : subscription.next(IDLE);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            Consumer<List<Event>> sink)
+            throws InterruptedException {
+        opened.await();
+        List<Event> events = subscription.next(IDLE);
+        while (events != null && !cancelled.getAsBoolean()) {
+            boolean waits = paced && subscribers.get() > UNPACED_SUBSCRIBERS;
+            sink.accept(waits ? afterTurn(subscription, events) : events);
+            events = cancelled.getAsBoolean() ? null : subscription.next(IDLE);
         }
     }
 
@@ -142,7 +138,7 @@ public final class EventBus implements AutoCloseable {
         synchronized (turns) {
             delay = turns.reserve(System.nanoTime());
         }
-        LockSupport.parkNanos(delay);
+        Poll.sleep(Duration.ofNanos(delay));
         List<Event> later = subscription.next(Duration.ZERO);
         return later == null ? events : Stream.concat(events.stream(), later.stream()).toList();
     }

@@ -20,18 +20,10 @@ import safekit.node.admin.operation.Handlers;
 import safekit.node.event.EventLines;
 
 /** Handles the operations that stream events. */
-public final class EventHandlers {
+public record EventHandlers(EventBus bus, Modules modules) {
     /** The types that a subscriber can choose among. It needs the others to interpret them. */
     private static final Set<Event.Type> OPTIONAL =
             EnumSet.of(Event.Type.STATE, Event.Type.RESOURCE, Event.Type.LOG, Event.Type.JOB);
-
-    private final EventBus bus;
-    private final Modules modules;
-
-    public EventHandlers(EventBus bus, Modules modules) {
-        this.bus = bus;
-        this.modules = modules;
-    }
 
     public void register(Handlers handlers) {
         handlers.addStream(EventOperations.EVENTS, this::events);

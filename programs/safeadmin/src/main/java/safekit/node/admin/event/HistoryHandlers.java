@@ -1,7 +1,11 @@
 package safekit.node.admin.event;
 
 import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.ZoneId;
@@ -15,12 +19,16 @@ import safekit.api.Problem;
 import safekit.api.catalog.EventOperations;
 import safekit.api.event.LogPage;
 import safekit.api.event.ResourceHistory;
+import safekit.api.event.ScriptLog;
 import safekit.api.monitoring.LogMessage;
 import safekit.core.diagnostics.message.Level;
+import safekit.core.diagnostics.support.Redactor;
+import safekit.core.ha.script.Userlog;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.DateArgument;
 import safekit.node.admin.operation.Handlers;
+import safekit.node.home.ModuleHome;
 import safekit.node.store.Dates;
 import safekit.node.store.LogEntry;
 import safekit.node.store.ModuleLog;
@@ -30,21 +38,15 @@ import safekit.node.store.ResourceStore;
  * Handles the operations that page through a module's log and resources. Each reads one entry more
  * than requested, to learn whether another page exists.
  */
-public final class HistoryHandlers {
-    private final Modules modules;
-
-    public HistoryHandlers(Modules modules) {
-        this.modules = modules;
-    }
+public record HistoryHandlers(Modules modules) {
+    static final int MAX_SCRIPT_BYTES = 128 * 1024;
 
     public void register(Handlers handlers) {
         handlers.add(EventOperations.LOG_HISTORY, this::log);
         handlers.add(EventOperations.RESOURCE_HISTORY, this::resource);
         handlers.add(
                 EventOperations.SCRIPT_HISTORY,
-                call ->
-                        ScriptLogs.read(
-                                modules.required(call.module()), call.get(EventOperations.LINE)));
+                call -> script(modules.required(call.module()), call.get(EventOperations.LINE)));
     }
 
     private LogPage log(Call call) throws IOException, CommandFailed {
@@ -131,5 +133,39 @@ public final class HistoryHandlers {
         } catch (SQLException e) {
             throw new IOException(file + " cannot be read: " + e.getMessage(), e);
         }
+    }
+
+    /** Reads a script's output. Only the module's log names the file, never the caller. */
+    static ScriptLog script(ModuleHome module, long lineId) throws IOException, CommandFailed {
+        List<LogEntry> found = read(module.log(), log -> ModuleLog.withId(log, lineId));
+        String name = found.isEmpty() ? null : Userlog.fileOf(found.getFirst().line());
+        if (name == null) {
+            throw new CommandFailed(
+                            Problem.Code.NOT_FOUND,
+                            "the log of %s has no script output for the line %d"
+                                    .formatted(module.name(), lineId))
+                    .because("the line does not start a script, or the module has logging=\"none\"")
+                    .advise(
+                            "%s lists the scripts",
+                            "safekit history log --level S -m " + module.name());
+        }
+        Path file = module.userVar().resolve(name);
+        if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+            throw new CommandFailed(Problem.Code.NOT_FOUND, name + " does not exist")
+                    .because("the oldest output is deleted when userlogsize is exceeded");
+        }
+        try (SeekableByteChannel channel = Files.newByteChannel(file, LinkOption.NOFOLLOW_LINKS)) {
+            long size = channel.size();
+            channel.position(Math.max(0, size - MAX_SCRIPT_BYTES));
+            byte[] end = Channels.newInputStream(channel).readNBytes(MAX_SCRIPT_BYTES);
+            String text = redactor(module).mask(new String(end, StandardCharsets.UTF_8));
+            return new ScriptLog(name, size, size > MAX_SCRIPT_BYTES, text);
+        }
+    }
+
+    /** Every role can read the output, but not the configuration. */
+    private static Redactor redactor(ModuleHome module) throws IOException {
+        Path file = module.safeconf();
+        return new Redactor(Redactor.secretsIn(Files.exists(file) ? Files.readString(file) : ""));
     }
 }

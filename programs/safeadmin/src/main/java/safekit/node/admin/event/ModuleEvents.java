@@ -117,13 +117,8 @@ public final class ModuleEvents implements ProcessListener, AutoCloseable {
             if (!configured.contains(module) && (watch == null || watch.hasEnded())) {
                 known.remove(module);
                 watches.remove(module);
-                bus.buffer()
-                        .publish(
-                                Event.of(
-                                        Event.Type.REMOVED,
-                                        Dates.now(),
-                                        EventBuffer.LOCAL,
-                                        module));
+                var removed = Event.of(Event.Type.REMOVED, Dates.now(), EventBuffer.LOCAL, module);
+                bus.buffer().publish(removed);
             }
         }
     }
@@ -138,17 +133,10 @@ public final class ModuleEvents implements ProcessListener, AutoCloseable {
     private List<Event> storedValues(String module) {
         var values = new ArrayList<Event>();
         values.add(Event.ofState(Dates.now(), EventBuffer.LOCAL, module, STOPPED));
-        Path file = home.module(module).resources();
-        try {
-            if (Files.exists(file)) {
-                ResourceStore.current(file).stream()
-                        .map(assignment -> StoreEvents.of(module, assignment))
-                        .filter(event -> event.type() == Event.Type.RESOURCE)
-                        .forEach(values::add);
-            }
-        } catch (SQLException e) {
-            LOG.log(System.Logger.Level.WARNING, "{0} cannot be read: {1}", file, e.getMessage());
-        }
+        readOrWarn(home.module(module).resources(), ResourceStore::current).stream()
+                .map(assignment -> StoreEvents.of(module, assignment))
+                .filter(event -> event.type() == Event.Type.RESOURCE)
+                .forEach(values::add);
         return values;
     }
 
@@ -222,9 +210,13 @@ public final class ModuleEvents implements ProcessListener, AutoCloseable {
     }
 
     List<LogEntry> lastLogEntries(String module) {
-        Path file = home.module(module).log();
+        return readOrWarn(
+                home.module(module).log(), file -> ModuleLog.last(file, MAX_REPLAYED_LINES, true));
+    }
+
+    private static <T> List<T> readOrWarn(Path file, HistoryHandlers.Query<T> query) {
         try {
-            return Files.exists(file) ? ModuleLog.last(file, MAX_REPLAYED_LINES, true) : List.of();
+            return Files.exists(file) ? query.run(file) : List.of();
         } catch (SQLException e) {
             LOG.log(System.Logger.Level.WARNING, "{0} cannot be read: {1}", file, e.getMessage());
             return List.of();

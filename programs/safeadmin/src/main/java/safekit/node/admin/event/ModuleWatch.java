@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import safekit.api.event.Event;
 import safekit.core.diagnostics.message.Message;
+import safekit.linux.concurrent.Threads;
 import safekit.node.event.EventBuffer;
 import safekit.node.local.LocalConnection;
 import safekit.node.order.WatchWords;
@@ -57,14 +58,7 @@ final class ModuleWatch implements EventReceiver.Sink {
     void start(@Nullable ModuleWatch previous) {
         CompletableFuture<?> turn =
                 previous == null ? CompletableFuture.completedFuture(null) : previous.finished;
-        Thread.ofPlatform()
-                .name("events of " + module)
-                .daemon()
-                .start(
-                        () -> {
-                            turn.join();
-                            run();
-                        });
+        Threads.start("events of " + module, () -> run(turn));
     }
 
     /** Completes when the state of the process is published for the first time. */
@@ -90,12 +84,11 @@ final class ModuleWatch implements EventReceiver.Sink {
         return endMicros != 0;
     }
 
-    private void run() {
+    private void run(CompletableFuture<?> turn) throws InterruptedException {
+        turn.join();
         try {
             follow();
             owner.publish(state(ModuleEvents.STOPPED));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         } finally {
             reported.complete(null);
             finished.complete(null);

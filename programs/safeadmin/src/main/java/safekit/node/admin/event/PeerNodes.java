@@ -1,5 +1,6 @@
 package safekit.node.admin.event;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.core.diagnostics.status.Member;
 import safekit.core.ha.farm.MemberTable;
+import safekit.linux.concurrent.Threads;
 import safekit.node.cluster.Cluster;
 import safekit.node.local.MessageChannel;
 
@@ -48,7 +50,7 @@ public final class PeerNodes implements AutoCloseable {
     }
 
     public void start() {
-        Thread.ofPlatform().name("event peers").daemon().start(this::run);
+        Threads.start("event peers", this::run);
     }
 
     /** Called when another cluster is applied; null when there is none. */
@@ -73,12 +75,11 @@ public final class PeerNodes implements AutoCloseable {
     }
 
     private void update(@Nullable Cluster applied) {
-        List<String> others =
-                applied == null
-                        ? List.of()
-                        : applied.config().nodes().stream()
-                                .filter(node -> !node.equals(applied.ownNode()))
-                                .toList();
+        var others = new ArrayList<String>();
+        if (applied != null) {
+            others.addAll(applied.config().nodes());
+            others.remove(applied.ownNode());
+        }
         for (String node : List.copyOf(watches.keySet())) {
             PeerWatch left = others.contains(node) ? null : watches.remove(node);
             if (left != null) {

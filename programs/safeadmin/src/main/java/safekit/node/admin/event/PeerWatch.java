@@ -1,6 +1,7 @@
 package safekit.node.admin.event;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -14,6 +15,8 @@ import safekit.core.diagnostics.status.Condition;
 import safekit.core.ha.farm.MemberTable;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.core.protocol.local.Refusal;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Threads;
 import safekit.node.cluster.Cluster;
 import safekit.node.event.EventBuffer;
 import safekit.node.local.MessageChannel;
@@ -30,9 +33,7 @@ final class PeerWatch implements EventReceiver.Sink {
     private static final long MAX_RETRY_NANOS = TimeUnit.SECONDS.toNanos(16);
 
     /** An older node is asked again when the members change, since it may have been upgraded. */
-    private static final long OLDER_NODE_RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
-
-    private static final long UNLIMITED = Long.MAX_VALUE;
+    private static final Duration OLDER_NODE_RETRY = Duration.ofSeconds(5);
 
     private final String node;
     private final EventBuffer buffer;
@@ -49,7 +50,7 @@ final class PeerWatch implements EventReceiver.Sink {
     private boolean everReported;
     private boolean older;
     private long retryNanos = FIRST_RETRY_NANOS;
-    private long nextAttempt = System.nanoTime();
+    private Deadline nextAttempt = Deadline.after(Duration.ZERO);
 
     /**
      * What the membership knows of the node.
@@ -68,7 +69,7 @@ final class PeerWatch implements EventReceiver.Sink {
     static PeerWatch start(String node, EventBuffer buffer, PeerNodes.Connector connector) {
         var watch = new PeerWatch(node, buffer, connector);
         watch.publishNode(Event.UNREACHABLE, "it has not been contacted yet");
-        Thread.ofPlatform().name("events of node " + node).daemon().start(watch::run);
+        Threads.start("events of node " + node, watch::run);
         return watch;
     }
 
@@ -89,53 +90,47 @@ final class PeerWatch implements EventReceiver.Sink {
         notifyAll();
     }
 
-    private void run() {
-        try {
-            Membership now = await(UNLIMITED);
-            while (now != null) {
-                now = await(step(now));
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    private void run() throws InterruptedException {
+        Membership now = await(Deadline.never());
+        while (now != null) {
+            now = await(step(now));
         }
     }
 
     /** Waits for an update or the timeout; null when the node has left the cluster. */
-    private synchronized @Nullable Membership await(long timeoutNanos) throws InterruptedException {
-        long start = System.nanoTime();
-        for (long left = timeoutNanos; !updated && !removed && left > 0; ) {
-            TimeUnit.NANOSECONDS.timedWait(this, left);
-            left = timeoutNanos - (System.nanoTime() - start);
+    private synchronized @Nullable Membership await(Deadline deadline) throws InterruptedException {
+        while (!updated && !removed && !deadline.hasPassed()) {
+            TimeUnit.NANOSECONDS.timedWait(this, deadline.remainingNanos());
         }
         updated = false;
         return removed ? null : membership;
     }
 
-    /** Acts on what is known, and returns the time after which to do so again without news. */
-    private long step(Membership now) {
+    /** Acts on the membership, and returns when to do so again if no update arrives. */
+    private Deadline step(Membership now) {
         MemberTable table = now.table();
         if (table == null) {
             publishNode(Event.UNREACHABLE, now.silence());
             older = false;
             retryNanos = FIRST_RETRY_NANOS;
-            nextAttempt = System.nanoTime();
-            return UNLIMITED;
+            nextAttempt = Deadline.after(Duration.ZERO);
+            return Deadline.never();
         }
         if (now.cluster().key().bytes() == null) {
             publishTable(table, "the cluster has no key; create one with: safekit cluster genkey");
-            return UNLIMITED;
+            return Deadline.never();
         }
-        long pause = nextAttempt - System.nanoTime();
-        if (pause <= 0) {
+        Deadline next = nextAttempt;
+        if (nextAttempt.hasPassed()) {
             older = !follow(now.cluster());
-            nextAttempt = System.nanoTime() + (older ? OLDER_NODE_RETRY_NANOS : retryNanos);
-            pause = older ? UNLIMITED : retryNanos;
+            nextAttempt = Deadline.after(older ? OLDER_NODE_RETRY : Duration.ofNanos(retryNanos));
+            next = older ? Deadline.never() : nextAttempt;
             retryNanos = Math.min(MAX_RETRY_NANOS, 2 * retryNanos);
         }
         if (older) {
             publishTable(table, "it runs an older version");
         }
-        return pause;
+        return next;
     }
 
     /** Reads events until the connection ends. Returns false when the node has no event stream. */

@@ -8,10 +8,10 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import safekit.api.CommandFailed;
@@ -24,6 +24,9 @@ import safekit.core.base.DisplayState;
 import safekit.core.diagnostics.message.Level;
 import safekit.core.diagnostics.message.Message;
 import safekit.core.protocol.local.LocalMessage.Request;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Threads;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
@@ -39,27 +42,15 @@ import safekit.node.store.ModuleLog;
 import safekit.node.store.ResourceStore;
 
 /** Merges the past states of a module from all its nodes. A node that fails is only reported. */
-public final class TimelineHandlers {
+public record TimelineHandlers(
+        Modules modules, ClusterCommands cluster, KnownNodes nodes, Query query) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-
-    private final Modules modules;
-    private final ClusterCommands cluster;
-    private final KnownNodes nodes;
-    private final Query query;
 
     /** Runs a request on another node and returns its output. */
     @FunctionalInterface
     public interface Query {
         String ask(String node, Request request, Duration timeout)
                 throws IOException, CommandFailed;
-    }
-
-    public TimelineHandlers(
-            Modules modules, ClusterCommands cluster, KnownNodes nodes, Query query) {
-        this.modules = modules;
-        this.cluster = cluster;
-        this.nodes = nodes;
-        this.query = query;
     }
 
     public void register(Handlers handlers) {
@@ -80,14 +71,19 @@ public final class TimelineHandlers {
                 answers.put(node, ask(node, call, limit));
             }
         }
+        return Interrupts.orFail("the other nodes", () -> merge(own, answers, limit));
+    }
+
+    private static Timeline merge(Timeline own, Map<String, Future<Reply>> answers, int limit)
+            throws InterruptedException {
         var changes = new ArrayList<>(own.changes());
         var missing = new ArrayList<MissingNode>();
         var clocks = new ArrayList<Timeline.Clock>();
         boolean more = own.more();
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        Deadline deadline = Deadline.after(TIMEOUT);
         for (var answer : answers.entrySet()) {
             try {
-                long left = deadline - System.nanoTime();
+                long left = deadline.remainingNanos();
                 Reply reply = answer.getValue().get(left, TimeUnit.NANOSECONDS);
                 Timeline other = reply.timeline();
                 reply.clock(answer.getKey()).ifPresent(clocks::add);
@@ -99,9 +95,6 @@ public final class TimelineHandlers {
             } catch (ExecutionException e) {
                 Throwable cause = e.getCause() == null ? e : e.getCause();
                 missing.add(new MissingNode(answer.getKey(), String.valueOf(cause.getMessage())));
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IOException("safeadmin is stopping", e);
             }
         }
         return newest(changes, limit, more, missing, clocks);
@@ -127,16 +120,14 @@ public final class TimelineHandlers {
                                 .with(Common.MODULE, call.module())
                                 .with(EventOperations.LIMIT, limit)
                                 .with(Common.OUTPUT, "json"));
-        var task =
-                new FutureTask<>(
-                        () -> {
-                            long asked = System.currentTimeMillis();
-                            String json = query.ask(node, request, TIMEOUT);
-                            long answered = System.currentTimeMillis();
-                            return new Reply(asked, Json.read(Timeline.class, json), answered);
-                        });
-        Thread.ofPlatform().daemon().name("timeline of " + node).start(task);
-        return task;
+        return Threads.call(
+                "timeline of " + node,
+                () -> {
+                    long asked = System.currentTimeMillis();
+                    String json = query.ask(node, request, TIMEOUT);
+                    long answered = System.currentTimeMillis();
+                    return new Reply(asked, Json.read(Timeline.class, json), answered);
+                });
     }
 
     /**
@@ -152,14 +143,8 @@ public final class TimelineHandlers {
         var changes = new ArrayList<Change>();
         for (LogEntry entry : logged(module, Message.LOCAL_STATE, limit + 1)) {
             Long cause = entry.cause() == 0 ? null : entry.cause();
-            changes.add(
-                    new Change(
-                            time(entry.dateMicros()),
-                            node,
-                            entry.state(),
-                            entry.id(),
-                            cause,
-                            null));
+            String time = time(entry.dateMicros());
+            changes.add(new Change(time, node, entry.state(), entry.id(), cause, null));
         }
         HistoryHandlers.Query<ResourceStore.HistoryEntry> deaths =
                 file ->

@@ -19,6 +19,8 @@ import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.status.Condition;
 import safekit.core.ha.farm.MemberTable;
 import safekit.core.protocol.local.LocalMessage.Request;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.fuse.FuseMount;
 import safekit.linux.mount.Bypasses;
 import safekit.linux.mount.Mount;
@@ -47,7 +49,7 @@ public final class BypassMonitor implements ProblemBoard.Source {
     private final ModuleProbe probe;
     private final HealthChecker.Query query;
     private @Nullable MountTable lastMounts;
-    private long lastSearch;
+    private Deadline nextSearch = Deadline.after(Duration.ZERO);
     private List<Problem> open = List.of();
 
     public BypassMonitor(
@@ -67,7 +69,7 @@ public final class BypassMonitor implements ProblemBoard.Source {
     public List<Problem> find() throws IOException {
         Cluster applied = cluster.current();
         MountTable mounts = MountTable.read();
-        boolean recent = System.nanoTime() - lastSearch < INTERVAL.toNanos();
+        boolean recent = !nextSearch.hasPassed();
         if (applied == null || (open.isEmpty() && recent && mounts.equals(lastMounts))) {
             return List.of();
         }
@@ -86,7 +88,7 @@ public final class BypassMonitor implements ProblemBoard.Source {
             found.add(describe(stale));
         }
         lastMounts = mounts;
-        lastSearch = System.nanoTime();
+        nextSearch = Deadline.after(INTERVAL);
         open = found;
         return found;
     }
@@ -154,14 +156,14 @@ public final class BypassMonitor implements ProblemBoard.Source {
                                 MonitoringOperations.MESSAGE,
                                 problem.what() + ". " + problem.cause());
         var request = Request.of("root", arguments.words().toArray(String[]::new));
-        Runnable write =
+        Threads.start(
+                "log a bypass",
                 () -> {
                     try {
                         String _ = query.ask(self, request, LOG_TIMEOUT);
                     } catch (IOException | CommandFailed failed) {
                         LOG.log(System.Logger.Level.WARNING, problem.what(), failed);
                     }
-                };
-        Thread.ofPlatform().name("log a bypass").daemon().start(write);
+                });
     }
 }

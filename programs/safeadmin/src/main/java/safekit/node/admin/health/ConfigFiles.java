@@ -6,16 +6,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import safekit.core.diagnostics.health.Fact;
+import safekit.node.admin.install.EditableFiles;
+import safekit.node.admin.install.OptionalFiles;
 
 /** Computes the digests of a service's configuration files outside the replicated directories. */
 final class ConfigFiles {
@@ -84,10 +82,8 @@ final class ConfigFiles {
             return;
         }
         if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-            try (Stream<Path> entries = Files.list(path)) {
-                for (Path entry : entries.sorted().toList()) {
-                    collect(entry, replicated, files);
-                }
+            for (Path entry : OptionalFiles.list(path, "*")) {
+                collect(entry, replicated, files);
             }
         } else if (Files.isSymbolicLink(path) || Files.isRegularFile(path)) {
             files.add(path);
@@ -95,18 +91,12 @@ final class ConfigFiles {
     }
 
     private static String digest(Path file) throws IOException {
-        byte[] content;
         if (Files.isSymbolicLink(file)) {
-            content = ("link to " + Files.readSymbolicLink(file)).getBytes(StandardCharsets.UTF_8);
-        } else {
-            try (InputStream in = Files.newInputStream(file)) {
-                content = in.readNBytes(MAX_BYTES_PER_FILE);
-            }
+            String link = "link to " + Files.readSymbolicLink(file);
+            return EditableFiles.signature(link.getBytes(StandardCharsets.UTF_8));
         }
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java runtime has SHA-256", e);
+        try (InputStream in = Files.newInputStream(file)) {
+            return EditableFiles.signature(in.readNBytes(MAX_BYTES_PER_FILE));
         }
     }
 }

@@ -17,6 +17,7 @@ import safekit.api.catalog.SuggestedCommands;
 import safekit.api.monitoring.HealthFacts;
 import safekit.api.monitoring.HealthReport;
 import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.network.Farm;
 import safekit.core.config.module.service.Mode;
 import safekit.core.diagnostics.health.CheckedModule;
 import safekit.core.diagnostics.health.Fact;
@@ -31,6 +32,8 @@ import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterMembers;
 import safekit.node.home.Home;
+import safekit.node.home.ModuleHome;
+import safekit.node.setup.KeptPair;
 
 /**
  * Runs the health check of a module. In a first round all its nodes deliver their facts; in a
@@ -38,35 +41,17 @@ import safekit.node.home.Home;
  * are asked in parallel, and the timeouts of both rounds add up to less than 10 seconds.
  * Thread-safe.
  */
-public final class HealthChecker {
+public record HealthChecker(
+        Home home, Modules modules, ClusterCommands cluster, ClusterMembers members, Query query) {
     private static final Duration FIRST_ROUND = Duration.ofSeconds(6);
     private static final Duration SECOND_ROUND = Duration.ofMillis(2500);
     private static final Duration WHOLE_CHECK = Duration.ofSeconds(9);
-
-    private final Home home;
-    private final Modules modules;
-    private final ClusterCommands cluster;
-    private final ClusterMembers members;
-    private final Query query;
 
     /** Runs a request on a node of the cluster and returns its output. */
     @FunctionalInterface
     public interface Query {
         String ask(String node, Request request, Duration timeout)
                 throws IOException, CommandFailed;
-    }
-
-    public HealthChecker(
-            Home home,
-            Modules modules,
-            ClusterCommands cluster,
-            ClusterMembers members,
-            Query query) {
-        this.home = home;
-        this.modules = modules;
-        this.cluster = cluster;
-        this.members = members;
-        this.query = query;
     }
 
     /** Runs all checks of these modules. */
@@ -94,17 +79,13 @@ public final class HealthChecker {
      * @param full whether to include the checks that can only produce warnings
      */
     ModuleHealth check(String module, boolean full) throws IOException, CommandFailed {
-        ModuleConfig config = modules.active(module);
-        if (config == null) {
-            throw new CommandFailed(
-                    Problem.Code.CONFLICT, "the module %s is not configured".formatted(module));
-        }
+        ModuleConfig config = modules.requiredConfig(module);
         Arguments<HealthFacts> first =
                 MonitoringOperations.HEALTHCHECK_FACTS
                         .arguments()
                         .with(Common.MODULE, module)
                         .with(MonitoringOperations.FULL_CHECK, full);
-        List<String> names = ModuleNodes.of(cluster.required(), home.module(module), config);
+        List<String> names = nodesOf(cluster.required(), home.module(module), config);
         var nodes = new ArrayList<NodeFacts>();
         // Status waits briefly for the background check, which therefore skips unreachable nodes.
         Map<String, String> skipped = full ? Map.of() : members.silent();
@@ -153,19 +134,18 @@ public final class HealthChecker {
             running.put(node, tasks.start(node, timeout, () -> ask(node, request, timeout)));
         }
         var answers = new LinkedHashMap<String, List<Fact>>();
-        running.forEach(
-                (node, task) -> {
-                    try {
-                        answers.put(node, task.await());
-                    } catch (TimeoutException late) {
-                        answers.put(
-                                node, noAnswer(node, Fact.Cause.TIMEOUT, "" + late.getMessage()));
-                    } catch (IOException failed) {
-                        answers.put(
-                                node, noAnswer(node, Fact.Cause.FAILED, "" + failed.getMessage()));
-                    }
-                });
+        running.forEach((node, task) -> answers.put(node, await(node, task)));
         return answers;
+    }
+
+    private List<Fact> await(String node, TimedTasks.Running<List<Fact>> task) {
+        try {
+            return task.await();
+        } catch (TimeoutException late) {
+            return noAnswer(node, Fact.Cause.TIMEOUT, "" + late.getMessage());
+        } catch (IOException failed) {
+            return noAnswer(node, Fact.Cause.FAILED, "" + failed.getMessage());
+        }
     }
 
     private List<Fact> ask(String node, Request request, Duration timeout) throws IOException {
@@ -200,5 +180,31 @@ public final class HealthChecker {
     private List<Fact> noAnswer(String node, Fact.Cause cause, String detail) {
         boolean offline = cause != Fact.Cause.OLD_VERSION && members.silent().containsKey(node);
         return List.of(new Fact.NoAnswer(offline ? Fact.Cause.OFFLINE : cause, detail));
+    }
+
+    /**
+     * The nodes on which a module is meant to run, in the order of the cluster. For a mirror whose
+     * pair is not known yet, these are all nodes.
+     */
+    static List<String> nodesOf(Cluster cluster, ModuleHome module, ModuleConfig config)
+            throws IOException {
+        List<String> all = cluster.config().nodes();
+        Farm farm = config.farm();
+        if (config.mode() == Mode.MIRROR) {
+            List<String> pair = KeptPair.read(module).nodes();
+            boolean known = pair.contains(cluster.ownNode()) && all.containsAll(pair);
+            return known ? all.stream().filter(pair::contains).toList() : all;
+        } else if (farm == null) {
+            return List.of(cluster.ownNode());
+        }
+        return all.stream()
+                .filter(node -> node.equals(cluster.ownNode()) || isInFarm(node, farm, cluster))
+                .toList();
+    }
+
+    private static boolean isInFarm(String node, Farm farm, Cluster cluster) {
+        return farm.lans().stream()
+                .map(reference -> reference.in(cluster.config()))
+                .anyMatch(lan -> lan != null && lan.node(node) != null);
     }
 }

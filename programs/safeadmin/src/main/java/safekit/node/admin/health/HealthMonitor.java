@@ -89,22 +89,17 @@ public final class HealthMonitor {
                 watch.setOwnNode(applied.ownNode());
             }
             if (watch.observe(observation(name, module.getValue(), applied), now())) {
+                ModuleConfig config = modules.readable(name);
+                watch.setDirectories(config == null ? "" : config.replicatedPart());
                 due.add(name);
             }
         }
-        due.forEach(this::updateScope);
         for (String name : due) {
             // Until its first check has finished, a pair must not be called well.
             board.replace(SUBJECT, problems());
             check(name);
         }
         return problems();
-    }
-
-    private void updateScope(String name) {
-        ModuleConfig config = modules.readable(name);
-        watches.computeIfAbsent(name, HealthWatch::new)
-                .setDirectories(config == null ? "" : config.replicatedPart());
     }
 
     private void check(String name) {

@@ -64,12 +64,10 @@ public final class LocalFacts {
         }
         Optional<Condition> before = condition(module);
         var running = new EnumMap<Topic, TimedTasks.Running<List<Fact>>>(Topic.class);
-        topics(home.module(module), config, before, full)
-                .forEach(
-                        (topic, work) ->
-                                running.put(
-                                        topic,
-                                        tasks.start(module + " " + topic, TOPIC_TIMEOUT, work)));
+        for (var topic : topics(home.module(module), config, before, full).entrySet()) {
+            String key = module + " " + topic.getKey();
+            running.put(topic.getKey(), tasks.start(key, TOPIC_TIMEOUT, topic.getValue()));
+        }
         var facts = new ArrayList<Fact>();
         running.forEach((topic, task) -> facts.addAll(await(topic, task)));
         probe.seriousProblems(module).forEach(problem -> facts.add(new Fact.Reported(problem)));
@@ -94,13 +92,8 @@ public final class LocalFacts {
     /** The accounts with these names or ids, and the time of this node's clock. */
     public List<Fact> accounts(List<String> users, List<String> groups) {
         var facts = new ArrayList<Fact>(List.of(new Fact.Clock(System.currentTimeMillis(), 0)));
-        facts.addAll(
-                await(
-                        Topic.ACCOUNTS,
-                        tasks.start(
-                                "accounts",
-                                ACCOUNTS_TIMEOUT,
-                                () -> AccountFacts.lookUp(users, groups))));
+        Callable<List<Fact>> lookup = () -> AccountFacts.lookUp(users, groups);
+        facts.addAll(await(Topic.ACCOUNTS, tasks.start("accounts", ACCOUNTS_TIMEOUT, lookup)));
         return facts;
     }
 
@@ -119,13 +112,7 @@ public final class LocalFacts {
         topics.put(Topic.SERVICES, services::units);
         topics.put(Topic.PACKAGES, services::packages);
         if (full && SelinuxFacts.areAvailable()) {
-            topics.put(
-                    Topic.SELINUX,
-                    () ->
-                            SelinuxFacts.of(
-                                    module.name(),
-                                    ModuleNodes.of(applied, module, config),
-                                    config));
+            topics.put(Topic.SELINUX, () -> SelinuxFacts.of(applied, module, config));
         }
         if (full) {
             topics.put(Topic.CONFIGURATION, services::configuration);
@@ -187,7 +174,7 @@ public final class LocalFacts {
     private List<Fact> network(
             Cluster applied, ModuleHome module, ModuleConfig config, Optional<Condition> state)
             throws IOException, TimeoutException {
-        var peers = new ArrayList<>(ModuleNodes.of(applied, module, config));
+        var peers = new ArrayList<>(HealthChecker.nodesOf(applied, module, config));
         peers.remove(applied.ownNode());
         int id = modules.id(module);
         boolean paired = isIn(state, ModuleState.PRIM) || isIn(state, ModuleState.SECOND);

@@ -8,39 +8,25 @@ import java.util.Set;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.status.Condition;
-import safekit.core.protocol.local.LocalMessage.Request;
-import safekit.node.admin.supervision.MembershipPublisher;
 import safekit.node.admin.supervision.ModuleCalls;
 import safekit.node.admin.supervision.ModuleSettings;
 import safekit.node.admin.table.ModuleConditions;
 import safekit.node.home.ModuleHome;
 
 /** Reads the state of this node's modules for the health check. Thread-safe. */
-public final class ModuleProbe {
-    private final ModuleCalls calls;
-    private final ModuleConditions conditions;
-    private final MembershipPublisher sight;
-    private final ModuleSettings settings;
-
-    public ModuleProbe(ModuleCalls calls, ModuleConditions conditions, ModuleSettings settings) {
-        this.calls = calls;
-        this.conditions = conditions;
-        this.sight = settings.sight();
-        this.settings = settings;
-    }
-
+public record ModuleProbe(ModuleCalls calls, ModuleConditions conditions, ModuleSettings settings) {
     /** The conditions of all modules, as of their last signs of life. Does not wait. */
     Map<String, Condition> lastKnown() {
-        return conditions.now(sight.conditions());
+        return conditions.now(settings.sight().conditions());
     }
 
     /** The condition at this moment; empty when the module's process does not answer. */
     Optional<Condition> condition(String module) {
-        if (!sight.runs(module)) {
+        if (!settings.sight().runs(module)) {
             return Optional.ofNullable(lastKnown().get(module));
         }
         try {
-            return ask(module, "pulse").lines().skip(1).findFirst().map(Condition::parse);
+            return calls.text(module, "pulse").lines().skip(1).findFirst().map(Condition::parse);
         } catch (IOException startingOrEnding) {
             return Optional.empty();
         }
@@ -48,7 +34,7 @@ public final class ModuleProbe {
 
     /** The module's open problems that affect its application or its data. */
     List<Problem> seriousProblems(String module) {
-        return conditions.problems(sight.conditions()).stream()
+        return conditions.problems(settings.sight().conditions()).stream()
                 .filter(each -> each.module().equals(module))
                 .filter(each -> each.impact().isImmediate())
                 .toList();
@@ -56,7 +42,7 @@ public final class ModuleProbe {
 
     List<Problem> imageShortages(String module) {
         var codes = Set.of(ProblemCode.IMAGE_NEARLY_FULL, ProblemCode.IMAGE_EXCEEDS_VOLUME);
-        return conditions.problems(sight.conditions()).stream()
+        return conditions.problems(settings.sight().conditions()).stream()
                 .filter(each -> each.module().equals(module) && codes.contains(each.code()))
                 .toList();
     }
@@ -67,16 +53,6 @@ public final class ModuleProbe {
 
     /** The value of a resource of a running module. */
     String resource(String module, String name) throws IOException {
-        return ask(module, "get", name).strip();
-    }
-
-    private String ask(String module, String... words) throws IOException {
-        var text = new StringBuilder();
-        int _ =
-                calls.ask(
-                        module,
-                        Request.of("safeadmin", words),
-                        output -> text.append(output.text()));
-        return text.toString();
+        return calls.text(module, "get", name).strip();
     }
 }

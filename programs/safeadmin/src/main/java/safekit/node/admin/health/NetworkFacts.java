@@ -8,6 +8,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
 import safekit.core.config.HostAddress;
 import safekit.core.config.cluster.Lan;
@@ -70,17 +71,11 @@ final class NetworkFacts {
     }
 
     private void probe(Node peer, int port, boolean listens) {
-        String address = peer.address().host();
-        probes.add(
-                tasks.start(
-                        address + " " + port,
-                        CONNECT_TIMEOUT.plusSeconds(1),
-                        () ->
-                                new Fact.Port(
-                                        peer.name(),
-                                        address,
-                                        port,
-                                        connect(peer.address(), port, listens))));
+        HostAddress host = peer.address();
+        String address = host.host();
+        Callable<Fact> probe =
+                () -> new Fact.Port(peer.name(), address, port, connect(host, port, listens));
+        probes.add(tasks.start(address + " " + port, CONNECT_TIMEOUT.plusSeconds(1), probe));
     }
 
     /**

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.diagnostics.health.Fact;
+import safekit.linux.concurrent.Deadline;
 import safekit.replication.NotReplicated;
 
 /**
@@ -40,7 +41,7 @@ final class OwnerSample {
     /** For each gid, the uids of the files whose mode grants that group more than others. */
     private final Map<Long, List<Long>> groups = new TreeMap<>();
 
-    private final long deadline = System.nanoTime() + MAX_DURATION.toNanos();
+    private final Deadline deadline = Deadline.after(MAX_DURATION);
     private int files;
     private long bytes;
 
@@ -60,7 +61,7 @@ final class OwnerSample {
     }
 
     private boolean mayContinue() {
-        return files < MAX_FILES && System.nanoTime() - deadline < 0;
+        return files < MAX_FILES && !deadline.hasPassed();
     }
 
     private void list(Path directory) throws IOException {

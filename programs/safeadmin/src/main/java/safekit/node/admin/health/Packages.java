@@ -71,19 +71,13 @@ final class Packages {
             throws IOException {
         var names = new LinkedHashSet<>(patterns(service));
         // With a merged /usr, dpkg knows a file under only one of its two paths.
-        List<String> paths =
-                files.stream()
-                        .flatMap(
-                                file ->
-                                        Stream.of(
-                                                file,
-                                                file.startsWith("/usr/")
-                                                        ? file.substring(4)
-                                                        : "/usr" + file))
-                        .toList();
+        var paths = new ArrayList<String>();
+        for (String file : files) {
+            paths.add(file);
+            paths.add(file.startsWith("/usr/") ? file.substring(4) : "/usr" + file);
+        }
         if (!paths.isEmpty()) {
-            SystemQuery.output(NOT_FOUND, List.of("dpkg-query", "-S", "--"), paths)
-                    .lines()
+            query(List.of("dpkg-query", "-S", "--"), paths).stream()
                     .filter(line -> line.contains(": /") && !line.startsWith("diversion "))
                     .forEach(line -> names.add(line.replaceFirst("[:,].*", "")));
         }
@@ -91,10 +85,7 @@ final class Packages {
         var packages = new ArrayList<Fact>();
         var configFiles = new ArrayList<String>();
         boolean installed = false;
-        String output =
-                SystemQuery.output(
-                        NOT_FOUND, List.of("dpkg-query", "-W", format, "--"), List.copyOf(names));
-        for (String line : output.lines().toList()) {
+        for (String line : query(List.of("dpkg-query", "-W", format, "--"), List.copyOf(names))) {
             String[] fields = line.split("\t", -1);
             if (fields.length == 3) {
                 installed = !fields[0].equals("not-installed") && !fields[0].equals("config-files");
@@ -113,25 +104,28 @@ final class Packages {
     private static Installed fromRpm(String version, String service, List<String> files)
             throws IOException {
         String format = "--queryformat=%{NAME}\\t%{EVR}\\n";
-        var output = new StringBuilder();
-        output.append(
-                SystemQuery.output(NOT_FOUND, List.of("rpm", "-qa", format, "--"), patterns(service)));
+        var lines =
+                new LinkedHashSet<>(query(List.of("rpm", "-qa", format, "--"), patterns(service)));
         for (String file : files) {
-            output.append(SystemQuery.output(NOT_FOUND, List.of("rpm", "-qf", format), List.of(file)));
+            lines.addAll(query(List.of("rpm", "-qf", format), List.of(file)));
         }
         String installer = Files.exists(Path.of("/usr/bin/zypper")) ? "zypper" : "dnf";
         var packages = new ArrayList<Fact>();
         var names = new ArrayList<String>();
-        for (String line : output.toString().lines().distinct().toList()) {
+        for (String line : lines) {
             String[] fields = line.split("\t", -1);
             if (fields.length == 2) {
                 packages.add(new Fact.InstalledPackage(service, fields[0], fields[1], installer));
                 names.add(fields[0]);
             }
         }
-        String listed =
-                names.isEmpty() ? "" : SystemQuery.output(NOT_FOUND, List.of("rpm", "-qc"), names);
+        List<String> listed = names.isEmpty() ? List.of() : query(List.of("rpm", "-qc"), names);
         return new Installed(
-                version, packages, listed.lines().filter(line -> line.startsWith("/")).toList());
+                version, packages, listed.stream().filter(line -> line.startsWith("/")).toList());
+    }
+
+    private static List<String> query(List<String> command, List<String> arguments)
+            throws IOException {
+        return SystemQuery.output(NOT_FOUND, command, arguments).lines().toList();
     }
 }

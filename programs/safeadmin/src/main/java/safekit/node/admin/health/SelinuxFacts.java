@@ -15,7 +15,9 @@ import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.diagnostics.health.Fact;
 import safekit.core.diagnostics.health.SelinuxChecks;
 import safekit.core.diagnostics.health.SelinuxDenial;
+import safekit.node.cluster.Cluster;
 import safekit.node.errd.ModuleServices;
+import safekit.node.home.ModuleHome;
 
 /** Reads the recent SELinux denials from the end of auditd's log. */
 final class SelinuxFacts {
@@ -31,8 +33,9 @@ final class SelinuxFacts {
                 && Files.exists(Path.of(SelinuxChecks.AUDIT_LOG));
     }
 
-    static List<Fact> of(String module, List<String> nodes, ModuleConfig config)
+    static List<Fact> of(Cluster cluster, ModuleHome module, ModuleConfig config)
             throws IOException {
+        List<String> nodes = HealthChecker.nodesOf(cluster, module, config);
         List<SelinuxDenial> denials =
                 SelinuxDenial.parse(endOfAuditLog(), Instant.now().minus(MAX_AGE).getEpochSecond());
         var types = new TreeMap<String, String>();
@@ -44,7 +47,7 @@ final class SelinuxFacts {
                     .results()
                     .forEach(found -> types.put(found.group(2), found.group(1)));
         }
-        return new SelinuxChecks(module, nodes, ModuleServices.managed(config.user()), types)
+        return new SelinuxChecks(module.name(), nodes, ModuleServices.managed(config.user()), types)
                 .risks(denials);
     }
 

@@ -7,9 +7,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Threads;
 
 /**
  * Runs tasks that may block for ever, for example on a disk that hangs, and waits for each only
@@ -33,21 +34,19 @@ public final class TimedTasks {
                 throw new TimeoutException("an earlier attempt still hangs");
             };
         }
-        long deadline = System.nanoTime() + timeout.toNanos();
-        var task = new FutureTask<>(work);
-        Thread.ofPlatform().name("timed task: " + key).daemon().start(task);
+        Deadline deadline = Deadline.after(timeout);
+        Future<T> task = Threads.call("timed task: " + key, work);
         return () -> {
             try {
-                return task.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+                return task.get(deadline.remainingNanos(), TimeUnit.NANOSECONDS);
             } catch (TimeoutException late) {
                 overdue.put(key, task);
                 throw new TimeoutException("no answer within %s ms".formatted(timeout.toMillis()));
             } catch (ExecutionException failed) {
                 Throwable cause = failed.getCause();
-                boolean plain = cause != null && cause.getClass() == IOException.class;
-                throw new IOException(
-                        plain && cause != null ? cause.getMessage() : String.valueOf(cause),
-                        failed);
+                throw cause != null && cause.getClass() == IOException.class
+                        ? new IOException(cause.getMessage(), failed)
+                        : new IOException(String.valueOf(cause), failed);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new IOException("interrupted", e);

@@ -1,8 +1,6 @@
 package safekit.node.admin.health;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +13,7 @@ import safekit.linux.fuse.FuseMount;
 import safekit.linux.mount.Mount;
 import safekit.linux.mount.MountTable;
 import safekit.linux.mount.WriteProtection;
+import safekit.node.admin.install.OptionalFiles;
 
 /** Collects the facts about the file system of a replicated directory. */
 final class VolumeFacts {
@@ -30,11 +29,7 @@ final class VolumeFacts {
             throw new IOException("the mount of " + directory + " is not visible");
         }
         var facts = new ArrayList<Fact>();
-        String fstab =
-                Files.exists(FSTAB)
-                        ? new String(Files.readAllBytes(FSTAB), StandardCharsets.UTF_8)
-                        : "";
-        for (String point : expectedMounts(fstab, replicated.directory())) {
+        for (String point : expectedMounts(OptionalFiles.text(FSTAB), replicated.directory())) {
             if (point.length() > mount.point().length()) {
                 facts.add(new Fact.Unmounted(replicated.directory(), point));
             }
@@ -56,14 +51,8 @@ final class VolumeFacts {
 
     /** The configured and the active NFS exports. */
     static String nfsExports() throws IOException {
-        var text = new StringBuilder();
-        for (Path file : List.of(Path.of("/etc/exports"), Path.of("/var/lib/nfs/etab"))) {
-            if (Files.isRegularFile(file)) {
-                text.append(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))
-                        .append('\n');
-            }
-        }
-        return text.toString();
+        String configured = OptionalFiles.text(Path.of("/etc/exports"));
+        return configured + "\n" + OptionalFiles.text(Path.of("/var/lib/nfs/etab")) + "\n";
     }
 
     /** The mount points in fstab that are this directory or lie above it. */

@@ -24,13 +24,18 @@ import safekit.core.config.module.OtherModule;
 import safekit.core.config.module.address.AddressConfig;
 import safekit.core.config.module.address.LocalAddress;
 import safekit.core.config.module.address.VirtualIp;
+import safekit.core.config.module.application.MonitoredProcess;
 import safekit.core.config.module.application.User;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.module.network.Farm;
-import safekit.core.config.module.network.Fencing;
+import safekit.core.config.module.replication.ReplicatedDirectory;
+import safekit.core.config.module.replication.ReplicatedDirectory.ExcludedPattern;
+import safekit.core.config.xml.Source;
 import safekit.core.config.xml.XmlBytes;
 import safekit.core.ha.script.Family;
 import safekit.linux.file.FileTree;
+import safekit.linux.regex.BadExpression;
+import safekit.linux.regex.PosixExpression;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.OwnNode;
 import safekit.node.farm.FarmSetup;
@@ -68,10 +73,18 @@ public record CheckedConfiguration(@Nullable ModuleConfig config, List<Finding> 
                 ModuleContexts.of(home, modules, module, cluster.config(), cluster.ownNode());
         byte[] content = Files.readAllBytes(module.userconfig());
         Path scripts = module.current().resolve("bin");
-        return draft(home, context, file, content, scripts, environment)
-                .withTraffic(file, modules.id(module), module, cluster)
-                .withFenceDevices(file, cluster.ownNode())
-                .withSharedStorage(file, module.name(), modules);
+        CheckedConfiguration checked = draft(home, context, file, content, scripts, environment);
+        int id = modules.id(module);
+        if (checked.usable() instanceof ModuleConfig usable) {
+            checked = checked.with(traffic(file, usable, id, module, cluster));
+        }
+        if (checked.usable() instanceof ModuleConfig usable && usable.fencing() != null) {
+            checked = checked.with(FenceDevices.check(file, usable.fencing(), cluster.ownNode()));
+        }
+        if (checked.usable() instanceof ModuleConfig usable) {
+            checked = checked.with(new UnfencedStorage(modules).check(file, module.name(), usable));
+        }
+        return checked;
     }
 
     /**
@@ -101,39 +114,19 @@ public record CheckedConfiguration(@Nullable ModuleConfig config, List<Finding> 
             return new CheckedConfiguration(null, findings);
         }
         findings.addAll(Requirements.directories(file, config));
-        findings.addAll(Expressions.check(file, config));
+        findings.addAll(expressions(file, config));
         findings.addAll(certificates(file, config, home));
         if (scripts != null) {
             findings.addAll(scripts(file, config, scripts));
             findings.addAll(Requirements.scripts(file, config, scripts));
             findings.addAll(new ScriptFormats(scripts, config).check(file));
-            findings.addAll(Executables.check(file, config, scripts));
+            findings.addAll(new ScriptFormats(scripts, config).checkExecutables(file));
         }
         List<LocalAddress> own = ownAddresses(context.otherModules());
         Parsed<ModuleConfig> complete =
                 GeneratedCheckers.add(file, config, own, resolvedNames(config));
         findings.addAll(complete.findings());
         return new CheckedConfiguration(complete.value(), findings);
-    }
-
-    private CheckedConfiguration withTraffic(
-            String file, int id, ModuleHome module, Cluster cluster) {
-        ModuleConfig usable = usable();
-        return usable == null ? this : with(traffic(file, usable, id, module, cluster));
-    }
-
-    private CheckedConfiguration withFenceDevices(String file, String ownNode) throws IOException {
-        ModuleConfig usable = usable();
-        Fencing fencing = usable == null ? null : usable.fencing();
-        return fencing == null ? this : with(FenceDevices.check(file, fencing, ownNode));
-    }
-
-    private CheckedConfiguration withSharedStorage(String file, String module, Modules modules)
-            throws IOException {
-        ModuleConfig usable = usable();
-        return usable == null
-                ? this
-                : with(new UnfencedStorage(modules).check(file, module, usable));
     }
 
     public CheckedConfiguration with(List<Finding> more) {
@@ -252,5 +245,42 @@ public record CheckedConfiguration(@Nullable ModuleConfig config, List<Finding> 
             }
         }
         return names;
+    }
+
+    /** Checks the regular expressions with the C library, which will evaluate them. */
+    private static List<Finding> expressions(String file, ModuleConfig config) {
+        var findings = new Findings(file);
+        for (ReplicatedDirectory directory : config.directories()) {
+            for (ReplicatedDirectory.Exclusion exclusion : directory.exclusions()) {
+                if (exclusion instanceof ExcludedPattern pattern) {
+                    new Expression("notreplicated", "regexpath", pattern.expression())
+                            .check(pattern.source(), pattern.inverted() ? "!" : "", findings);
+                }
+            }
+        }
+        if (config.errd() != null) {
+            for (MonitoredProcess process : config.errd().processes()) {
+                new Expression("proc", "nameregex", process.nameExpression())
+                        .check(process.source(), "", findings);
+                new Expression("proc", "argregex", process.argumentExpression())
+                        .check(process.source(), "", findings);
+            }
+        }
+        return findings.inReadingOrder();
+    }
+
+    private record Expression(String element, String attribute, String text) {
+        void check(Source source, String prefix, Findings findings) {
+            try (var expression = PosixExpression.compile(text)) {
+                boolean _ = expression.isFoundIn(new byte[0]);
+            } catch (BadExpression bad) {
+                findings.error(
+                        source.of(attribute),
+                        "invalid value '%s' for the attribute %s of <%s>"
+                                .formatted(prefix + text, attribute, element),
+                        "expected: a POSIX extended regular expression",
+                        "found: " + bad.text());
+            }
+        }
     }
 }

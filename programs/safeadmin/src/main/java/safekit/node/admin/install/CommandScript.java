@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.User;
+import safekit.linux.concurrent.Poll;
 import safekit.linux.file.SpaceReserve;
 import safekit.linux.process.RunningScript;
 import safekit.linux.process.Script;
@@ -30,7 +30,7 @@ import safekit.node.script.Userlogs;
 public final class CommandScript {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final Duration GRACE = Duration.ofSeconds(5);
-    private static final long LOOK_NANOS = 20_000_000;
+    private static final Duration POLL = Duration.ofMillis(20);
     private static final long LONGEST_OUTPUT = 16 << 20;
 
     /** Exit codes as a shell gives them, for a script that was killed or cannot be executed. */
@@ -98,7 +98,7 @@ public final class CommandScript {
                 if (reporter.isCancelled()) {
                     running.kill();
                 }
-                LockSupport.parkNanos(LOOK_NANOS);
+                Poll.pause(POLL);
             }
             reporter.scriptOutput(written.readAllBytes());
         }

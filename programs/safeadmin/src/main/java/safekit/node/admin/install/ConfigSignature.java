@@ -2,9 +2,11 @@ package safekit.node.admin.install;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -26,7 +28,6 @@ public record ConfigSignature(String hex, long date) {
      */
     static final String WRITTEN = "# Written by safekit config: ";
 
-    private static final int PIECE = 65_536;
     private static final String COMPLETE = "conf/safeconf.xml";
 
     /** Computes the signature of a configuration in this directory. */
@@ -69,12 +70,7 @@ public record ConfigSignature(String hex, long date) {
      */
     static byte[] content(Path file) throws IOException {
         MessageDigest digest = sha256();
-        try (InputStream in = Files.newInputStream(file)) {
-            byte[] piece = new byte[PIECE];
-            for (int length = in.read(piece); length >= 0; length = in.read(piece)) {
-                digest.update(piece, 0, length);
-            }
-        }
+        Files.copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
         return digest.digest();
     }
 

@@ -4,12 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.delivery.Held;
 import safekit.linux.file.DurableFile;
@@ -21,19 +19,10 @@ import safekit.node.home.ModuleHome;
  * nodes that were offline. A delivery in progress is stored beside it as an offer
  * (docs/protocol/files.md).
  */
-public final class ConfigVersions {
+public record ConfigVersions(Home home, Modules modules) {
     private static final System.Logger LOG = System.getLogger(ConfigVersions.class.getName());
     private static final String VERSION = "edition";
     private static final String OFFER = "offer";
-    private static final String KEY = "conf/modulekey.dat";
-
-    private final Home home;
-    private final Modules modules;
-
-    public ConfigVersions(Home home, Modules modules) {
-        this.home = home;
-        this.modules = modules;
-    }
 
     /**
      * A configuration of which this node does not know yet whether all nodes get it.
@@ -159,7 +148,7 @@ public final class ConfigVersions {
         }
         Path current = home.module(module).current();
         ModuleArchive.pack(current, archive(module, offer.number()));
-        Path key = current.resolve(KEY);
+        Path key = current.resolve(Modules.KEY_FILE);
         if (Files.exists(key)) {
             DurableFile.writePrivately(key(module, offer.number()), Files.readAllBytes(key));
         }
@@ -198,32 +187,20 @@ public final class ConfigVersions {
 
     /** The modules that have an offer. */
     public List<String> offered() throws IOException {
-        Path all = home.var().resolve("editions");
-        if (!Files.exists(all)) {
-            return List.of();
-        }
-        try (Stream<Path> modules = Files.list(all)) {
-            return modules.filter(each -> Files.exists(each.resolve(OFFER)))
-                    .map(each -> each.getFileName().toString())
-                    .sorted()
-                    .toList();
-        }
+        return OptionalFiles.list(home.var().resolve("editions"), "*").stream()
+                .filter(each -> Files.exists(each.resolve(OFFER)))
+                .map(each -> each.getFileName().toString())
+                .toList();
     }
 
     /** Makes the offered configuration the module's version, because all nodes have it. */
     public void keep(String module) throws IOException {
         Offer offer = offer(module);
         if (offer != null && offer.number() != 0) {
-            write(
-                    module,
-                    VERSION,
-                    Map.of(
-                            "number",
-                            Long.toString(offer.number()),
-                            "nodes",
-                            String.join(",", offer.nodes()),
-                            "signature",
-                            ConfigSignature.of(home.module(module).current()).hex()));
+            String number = Long.toString(offer.number());
+            String nodes = String.join(",", offer.nodes());
+            String hash = ConfigSignature.of(home.module(module).current()).hex();
+            write(module, VERSION, Map.of("number", number, "nodes", nodes, "signature", hash));
         }
         drop(module);
     }
@@ -260,16 +237,9 @@ public final class ConfigVersions {
     }
 
     private void retain(String module, String number) throws IOException {
-        if (!Files.exists(directory(module))) {
-            return;
-        }
-        try (Stream<Path> files = Files.list(directory(module))) {
-            for (Path file : files.toList()) {
-                String name = file.getFileName().toString();
-                boolean content = name.matches(".*\\.(safe|key|env)");
-                if (content && !name.startsWith(number + ".")) {
-                    Files.delete(file);
-                }
+        for (Path file : OptionalFiles.list(directory(module), "*.{safe,key,env}")) {
+            if (!file.getFileName().toString().startsWith(number + ".")) {
+                Files.delete(file);
             }
         }
     }
@@ -311,11 +281,7 @@ public final class ConfigVersions {
         if (!isThere(module)) {
             return null;
         }
-        Path key = key(module, number);
-        String text =
-                Files.exists(key)
-                        ? Base64.getEncoder().encodeToString(Files.readAllBytes(key))
-                        : "";
+        String text = Delivery.encodedKey(key(module, number));
         return new Stored(
                 number,
                 nodes(values),

@@ -3,8 +3,10 @@ package safekit.node.admin.install;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
@@ -18,6 +20,8 @@ import safekit.core.config.xml.XmlBytes;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.FileTree;
 import safekit.node.cluster.Cluster;
+import safekit.node.errd.ModuleServices;
+import safekit.node.errd.ResolvedService;
 import safekit.node.errd.Systemctl;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
@@ -28,21 +32,11 @@ import safekit.node.local.Reporter;
  * sure that only one of them runs at a time, and that the module is stopped or can take over the
  * change.
  */
-public final class Configuration {
-
+public record Configuration(Home home, Modules modules) {
     /**
      * A module that may be running on the active configuration while {@code config} replaces it.
      */
     public interface User {
-        /** Stands for a module that does not run. */
-        User NOBODY =
-                new User() {
-                    @Override
-                    public void admit(ModuleHome module, ModuleConfig next) {}
-
-                    @Override
-                    public void reconfigure() {}
-                };
 
         /**
          * Refuses the next configuration, with every reason, when it cannot be taken over. Nothing
@@ -62,17 +56,6 @@ public final class Configuration {
         void check(ModuleConfig next) throws IOException, CommandFailed;
     }
 
-    private static final String KEY = "conf/modulekey.dat";
-
-    private final Home home;
-    private final Modules modules;
-
-    /** Configures the modules of this installation. */
-    public Configuration(Home home, Modules modules) {
-        this.home = home;
-        this.modules = modules;
-    }
-
     /**
      * Makes the configuration that administrators edit the active one. After an error the former
      * one stays.
@@ -83,7 +66,7 @@ public final class Configuration {
             String name,
             Cluster cluster,
             Map<String, String> environment,
-            User user,
+            @Nullable User running,
             Review review,
             Reporter reporter)
             throws IOException, CommandFailed {
@@ -91,7 +74,9 @@ public final class Configuration {
         ModuleConfig before = readable(module, environment);
         script(module, module.current().resolve("bin"), "config", before, reporter);
         ModuleConfig config = checked(module, cluster, environment, reporter);
-        user.admit(module, config);
+        if (running != null) {
+            running.admit(module, config);
+        }
         review.check(config);
         ModuleConfig former = modules.readable(name);
         ActiveTree tree = new ActiveTree(module);
@@ -109,7 +94,9 @@ public final class Configuration {
         boolean taken = false;
         try {
             script(module, module.userBin(), "postconfig", config, reporter);
-            user.reconfigure();
+            if (running != null) {
+                running.reconfigure();
+            }
             taken = true;
         } finally {
             if (taken) {
@@ -117,12 +104,12 @@ public final class Configuration {
             } else {
                 tree.swapBack();
             }
-            if (user.equals(User.NOBODY)) {
+            if (running == null) {
                 tree.forget();
             }
         }
-        if (!user.equals(User.NOBODY)) {
-            ServiceNotices.changed(name, former, config).forEach(reporter::step);
+        if (running != null) {
+            changedServices(name, former, config).forEach(reporter::step);
         }
     }
 
@@ -153,17 +140,19 @@ public final class Configuration {
     }
 
     private static boolean hasKey(Path tree) {
-        return Files.exists(tree.resolve(KEY));
+        return Files.exists(tree.resolve(Modules.KEY_FILE));
     }
 
     /** The SHA-256 of the module's key in its edited or active files; empty if it has none. */
     public static String keySignature(Path tree) throws IOException {
-        return hasKey(tree) ? EditableFiles.signature(Files.readAllBytes(tree.resolve(KEY))) : "";
+        return hasKey(tree)
+                ? EditableFiles.signature(Files.readAllBytes(tree.resolve(Modules.KEY_FILE)))
+                : "";
     }
 
     /** The rule for {@code %NAME%} in a web request, which has no environment. */
     public static UndefinedVariables undefinedVariables(ModuleHome module) throws IOException {
-        return new UndefinedVariables(UsedVariables.text(module.safeconf()));
+        return new UndefinedVariables(Objects.requireNonNullElse(xmlText(module.safeconf()), ""));
     }
 
     /** When the module was last configured, in seconds since 1970. */
@@ -183,7 +172,7 @@ public final class Configuration {
         }
         FileTree.delete(module.active());
         new ActiveTree(module).forget();
-        ServiceNotices.leftDisabled(Systemctl.SYSTEM, config).forEach(reporter::step);
+        disabledServices(config).forEach(reporter::step);
     }
 
     /**
@@ -227,11 +216,15 @@ public final class Configuration {
     public static @Nullable ModuleConfig readable(
             ModuleHome module, Map<String, String> environment) throws IOException {
         Path file = module.userconfig();
-        String text =
-                Files.exists(file)
-                        ? XmlBytes.decode(file.toString(), Files.readAllBytes(file)).value()
-                        : null;
+        String text = xmlText(file);
         return text == null ? null : ModuleReader.read(file.toString(), text, environment).value();
+    }
+
+    /** Null if the file is missing or cannot be decoded, which its check reports. */
+    static @Nullable String xmlText(Path file) throws IOException {
+        return Files.exists(file)
+                ? XmlBytes.decode(file.toString(), Files.readAllBytes(file)).value()
+                : null;
     }
 
     private static void script(
@@ -246,5 +239,57 @@ public final class Configuration {
             throw new CommandFailed(
                     Problem.Code.FAILED, "the script %s ended with %d".formatted(name, code));
         }
+    }
+
+    /** Says when a change of SERVICES takes effect in a running module. */
+    private static List<String> changedServices(
+            String module, @Nullable ModuleConfig before, ModuleConfig after) {
+        List<String> former = ModuleServices.managed(before == null ? null : before.user());
+        List<String> next = ModuleServices.managed(after.user());
+        List<String> added = next.stream().filter(each -> !former.contains(each)).toList();
+        List<String> removed = former.stream().filter(each -> !next.contains(each)).toList();
+        var lines = new ArrayList<String>();
+        if (!added.isEmpty()) {
+            lines.add(
+                    "Added to SERVICES: %s. Starts with the next start of the application."
+                            .formatted(String.join(", ", added)));
+        }
+        if (!removed.isEmpty()) {
+            lines.add(
+                    ("Removed from SERVICES: %s. Runs until the next stop of the application, and"
+                                    + " stays disabled in systemd.")
+                            .formatted(String.join(", ", removed)));
+        }
+        if (!lines.isEmpty()) {
+            lines.add(
+                    "To apply this now, where the application runs: safekit restart -m " + module);
+        }
+        return lines;
+    }
+
+    /** Says that nothing starts the services of a module whose configuration is removed. */
+    private static List<String> disabledServices(@Nullable ModuleConfig config) {
+        if (config == null || !Systemctl.SYSTEM.isBooted()) {
+            return List.of();
+        }
+        var disabled = new ArrayList<String>();
+        try {
+            for (String name : ModuleServices.managed(config.user())) {
+                ResolvedService service = ResolvedService.of(Systemctl.SYSTEM, name);
+                if (service.units().stream()
+                        .anyMatch(unit -> unit.unitFileState().equals("disabled"))) {
+                    String real = service.realName();
+                    disabled.add(real.matches("[\\w:.@-]+") ? real : Wrappers.quoted(real));
+                }
+            }
+        } catch (IOException failure) {
+            return List.of("The module's services may stay disabled: " + failure.getMessage());
+        }
+        return disabled.isEmpty()
+                ? List.of()
+                : List.of(
+                        "The module's services stay disabled. To run them without SafeKit (on one"
+                                + " server only, if their data was replicated):",
+                        "    systemctl enable --now " + String.join(" ", disabled));
     }
 }

@@ -8,7 +8,6 @@ import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
@@ -23,25 +22,14 @@ import safekit.node.home.ModuleHome;
  * The configuration of a module that another node has sent. It takes the place of the one that
  * administrators edit here, which is kept until all nodes have applied the new one.
  */
-public final class Delivery {
+public record Delivery(Modules modules, ModuleHome module) {
     /** The largest package in bytes. */
     public static final int LARGEST = 64 << 20;
 
     /** How many bytes of a package one message carries. */
     public static final int PIECE = 512 << 10;
 
-    private static final String KEY = "conf/modulekey.dat";
     private static final String FORMER = ".former";
-
-    private final Modules modules;
-    private final ModuleHome module;
-    private final Path former;
-
-    public Delivery(Modules modules, ModuleHome module) {
-        this.modules = modules;
-        this.module = module;
-        former = module.current().resolveSibling("." + module.name() + FORMER);
-    }
 
     /**
      * What one node sends to the others.
@@ -72,16 +60,9 @@ public final class Delivery {
                                             .formatted(module.current(), LARGEST >> 20))
                             .advise("keep data and programs elsewhere");
                 }
-                Path key = module.current().resolve(KEY);
-                var content =
-                        new Content(
-                                modules.id(module),
-                                file,
-                                Files.exists(key)
-                                        ? Base64.getEncoder()
-                                                .encodeToString(Files.readAllBytes(key))
-                                        : "",
-                                edited != null && edited.mode() == Mode.MIRROR);
+                String key = encodedKey(module.current().resolve(Modules.KEY_FILE));
+                boolean mirror = edited != null && edited.mode() == Mode.MIRROR;
+                var content = new Content(modules.id(module), file, key, mirror);
                 packed = true;
                 return content;
             } finally {
@@ -101,20 +82,20 @@ public final class Delivery {
      */
     public List<String> put(Path archive, @Nullable String key, int id)
             throws IOException, CommandFailed {
-        Path draft = module.current().resolveSibling("." + module.name() + ".new");
-        FileTree.delete(draft);
+        Path draft = Modules.newDraft(module);
         List<String> warnings;
         try {
             warnings = ModuleArchive.unpack(archive, draft);
             if (key != null) {
-                DurableFile.writePrivately(draft.resolve(KEY), Base64.getDecoder().decode(key));
+                DurableFile.writePrivately(
+                        draft.resolve(Modules.KEY_FILE), Base64.getDecoder().decode(key));
             }
             for (Path file : FileTree.files(draft)) {
                 FileTree.sync(file); // They replace files that will be deleted.
             }
             Files.createDirectories(FileTree.parent(module.current()));
             if (Files.exists(module.current())) {
-                Files.move(module.current(), former, StandardCopyOption.ATOMIC_MOVE);
+                Files.move(module.current(), former(), StandardCopyOption.ATOMIC_MOVE);
             }
             Files.move(draft, module.current(), StandardCopyOption.ATOMIC_MOVE);
             DurableFile.syncDirectory(FileTree.parent(module.current()));
@@ -139,19 +120,18 @@ public final class Delivery {
      */
     public void prepareWayBack() throws IOException {
         String active = active();
-        if (active.isEmpty() || !Files.exists(former) || signature(former).equals(active)) {
+        if (active.isEmpty() || !Files.exists(former()) || signature(former()).equals(active)) {
             return;
         }
-        Path draft = module.current().resolveSibling("." + module.name() + ".new");
-        FileTree.delete(draft);
+        Path draft = Modules.newDraft(module);
         try {
             FileTree.createPrivateDirectory(draft);
-            FileTree.copy(former, draft);
+            FileTree.copy(former(), draft);
             FileTree.delete(draft.resolve("bin"));
             FileTree.delete(draft.resolve("conf"));
             FileTree.copy(ConfigSignature.files(module.active()), module.active(), draft);
-            FileTree.exchange(draft, former);
-            DurableFile.syncDirectory(FileTree.parent(former));
+            FileTree.exchange(draft, former());
+            DurableFile.syncDirectory(FileTree.parent(former()));
         } finally {
             FileTree.delete(draft);
         }
@@ -163,9 +143,9 @@ public final class Delivery {
      * @param fresh whether the module is new on this node: then it is removed
      */
     public void putBack(boolean fresh) throws IOException {
-        if (Files.exists(former)) {
+        if (Files.exists(former())) {
             FileTree.delete(module.current());
-            Files.move(former, module.current(), StandardCopyOption.ATOMIC_MOVE);
+            Files.move(former(), module.current(), StandardCopyOption.ATOMIC_MOVE);
         } else if (fresh) {
             FileTree.delete(module.current());
             FileTree.deleteAround(module.quarantine()); // An earlier module may have left it.
@@ -175,7 +155,7 @@ public final class Delivery {
 
     /** Forgets the former configuration. */
     public void keep() throws IOException {
-        FileTree.delete(former);
+        FileTree.delete(former());
     }
 
     /**
@@ -183,13 +163,13 @@ public final class Delivery {
      * stays, else the former one comes back.
      */
     public void settle() throws IOException {
-        if (!Files.exists(former)) {
+        if (!Files.exists(former())) {
             return;
         }
         boolean applied =
                 modules.isConfigured(module.name())
                         && Files.exists(module.current())
-                        && !signature(module.active()).equals(signature(former));
+                        && !signature(module.active()).equals(signature(former()));
         if (applied) {
             keep();
         } else {
@@ -200,20 +180,12 @@ public final class Delivery {
     /** Settles what was not finished when safeadmin died, and has no number to ask others for. */
     public static void settleAll(Home home, Modules modules, ConfigVersions versions)
             throws IOException {
-        Path directory = home.safe().resolve("modules");
-        if (!Files.isDirectory(directory)) {
-            return;
-        }
-        try (Stream<Path> files = Files.list(directory)) {
-            for (Path file : files.toList()) {
-                String name = file.getFileName().toString();
-                if (name.startsWith(".") && name.endsWith(FORMER)) {
-                    String module = name.substring(1, name.length() - FORMER.length());
-                    if (!versions.isDoubtful(module)) {
-                        new Delivery(modules, home.module(module)).settle();
-                        versions.drop(module);
-                    }
-                }
+        for (Path file : OptionalFiles.list(home.safe().resolve("modules"), ".*" + FORMER)) {
+            String name = file.getFileName().toString();
+            String module = name.substring(1, name.length() - FORMER.length());
+            if (!versions.isDoubtful(module)) {
+                new Delivery(modules, home.module(module)).settle();
+                versions.drop(module);
             }
         }
     }
@@ -237,8 +209,7 @@ public final class Delivery {
         if (!canHaveEdits()) {
             return;
         }
-        Path draft = module.current().resolveSibling("." + module.name() + ".new");
-        FileTree.delete(draft);
+        Path draft = Modules.newDraft(module);
         try {
             ModuleArchive.unpack(archive, draft);
             refuseEdited(signature(draft));
@@ -268,5 +239,13 @@ public final class Delivery {
 
     private static String signature(Path directory) throws IOException {
         return ConfigSignature.of(directory).hex();
+    }
+
+    private Path former() {
+        return module.current().resolveSibling("." + module.name() + FORMER);
+    }
+
+    static String encodedKey(Path key) throws IOException {
+        return Files.exists(key) ? Base64.getEncoder().encodeToString(Files.readAllBytes(key)) : "";
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import safekit.core.config.Finding;
 import safekit.core.config.Findings;
 import safekit.core.config.module.network.Fencing;
+import safekit.linux.concurrent.Interrupts;
 import safekit.node.fencing.FenceAgent;
 import safekit.node.fencing.SecretFile;
 
@@ -20,6 +21,11 @@ public final class FenceDevices {
 
     public static List<Finding> check(String file, Fencing fencing, String ownNode)
             throws InterruptedIOException {
+        return Interrupts.orFail("a fence agent", () -> devices(file, fencing, ownNode));
+    }
+
+    private static List<Finding> devices(String file, Fencing fencing, String ownNode)
+            throws InterruptedException {
         Findings findings = new Findings(file);
         if (fencing.device(ownNode) == null) {
             findings.error(
@@ -40,7 +46,7 @@ public final class FenceDevices {
     }
 
     private static void agent(Fencing fencing, Fencing.Device device, Findings findings)
-            throws InterruptedIOException {
+            throws InterruptedException {
         String advice = "install it: apt install fence-agents, or dnf install fence-agents-all";
         try {
             FenceAgent agent = FenceAgent.find(device.agent());
@@ -52,9 +58,6 @@ public final class FenceDevices {
                     String.valueOf(unusable.getMessage()),
                     "this node needs the agent to power off " + device.node(),
                     advice);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the check of " + device.agent() + " was interrupted");
         }
     }
 

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.ModuleConfig;
-import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.ha.generation.GenerationRecord;
 import safekit.linux.file.LowerFile;
 import safekit.linux.file.LowerTree;
@@ -28,10 +27,7 @@ public final class FreedDirectories {
     public static List<Path> of(@Nullable ModuleConfig config) {
         return config == null
                 ? List.of()
-                : config.directories().stream()
-                        .map(ReplicatedDirectory::directory)
-                        .map(Path::of)
-                        .toList();
+                : config.directories().stream().map(each -> Path.of(each.directory())).toList();
     }
 
     /**

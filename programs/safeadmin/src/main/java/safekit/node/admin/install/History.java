@@ -1,28 +1,26 @@
 package safekit.node.admin.install;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.api.config.ConfigDiff;
 import safekit.api.config.ConfigHistory;
+import safekit.linux.concurrent.Deadline;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.FileTree;
+import safekit.linux.process.Program;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 
@@ -38,7 +36,6 @@ public final class History {
     private static final DateTimeFormatter FILE_DATE =
             DateTimeFormatter.ofPattern("yyyy-MM-dd_HH-mm-ss");
     private static final String DATE = "\\d{4}-\\d\\d-\\d\\d_\\d\\d-\\d\\d-\\d\\d";
-    private static final String KEYS = "conf/modulekey.dat";
 
     private final Path directory;
 
@@ -82,14 +79,9 @@ public final class History {
     /** The files of this module, the newest first. */
     private List<Path> files(ModuleHome module) throws IOException {
         String mine = Pattern.quote(module.name()) + "_" + DATE + "\\.safe";
-        if (!Files.exists(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(file -> file.getFileName().toString().matches(mine))
-                    .sorted(Comparator.reverseOrder())
-                    .toList();
-        }
+        return OptionalFiles.list(directory, "*").reversed().stream()
+                .filter(file -> file.getFileName().toString().matches(mine))
+                .toList();
     }
 
     private static String date(ModuleHome module, Path file) {
@@ -151,14 +143,10 @@ public final class History {
     public void restore(ModuleHome module, String date, String author)
             throws IOException, CommandFailed {
         Path file = file(module, date);
-        Path draft = module.current().resolveSibling("." + module.name() + ".new");
-        FileTree.delete(draft);
+        Path draft = Modules.newDraft(module);
         try {
             ModuleArchive.unpack(file, draft);
-            Path key = module.current().resolve(KEYS);
-            if (Files.exists(key)) {
-                Files.copy(key, draft.resolve(KEYS), StandardCopyOption.COPY_ATTRIBUTES);
-            }
+            Installation.keepKey(module, draft);
             for (Path each : FileTree.files(draft)) {
                 FileTree.sync(each);
             }
@@ -189,22 +177,17 @@ public final class History {
                 ModuleArchive.unpack(file(module, date), work.resolve(former));
             }
             written(module.current(), work.resolve("edited"));
-            Process diff =
-                    new ProcessBuilder("diff", "-ruN", former, "edited")
-                            .directory(work.toFile())
-                            .redirectErrorStream(true)
-                            .start();
-            diff.getOutputStream().close();
-            String text = new String(diff.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            int code = diff.waitFor();
-            if (code > 1) {
-                throw new CommandFailed(Problem.Code.FAILED, "diff ended with " + code)
-                        .because(text.strip());
+            Program.Result diff =
+                    Program.of("diff", "-ruN", former, "edited")
+                            .directory(work)
+                            .mergeErrors()
+                            .maxOutputBytes(Integer.MAX_VALUE)
+                            .run(Deadline.UNLIMITED);
+            if (diff.code() > 1) {
+                throw new CommandFailed(Problem.Code.FAILED, "diff ended with " + diff.code())
+                        .because(diff.output().strip());
             }
-            return new ConfigDiff(code == 1, text);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
+            return new ConfigDiff(diff.code() == 1, diff.output());
         } finally {
             FileTree.delete(work);
         }

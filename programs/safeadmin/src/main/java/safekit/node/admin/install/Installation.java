@@ -18,19 +18,8 @@ import safekit.node.home.ModuleHome;
 import safekit.replication.quarantine.Quarantines;
 
 /** Does {@code safekit module install} and {@code module uninstall}. */
-public final class Installation {
+public record Installation(Home home, Modules modules) {
     public static final int LARGEST_ID = 10_000;
-    private static final String KEY = "conf/modulekey.dat";
-
-    private final Home home;
-    private final Modules modules;
-    private final Templates templates;
-
-    public Installation(Home home, Modules modules) {
-        this.home = home;
-        this.modules = modules;
-        this.templates = new Templates(home);
-    }
 
     /**
      * The result of an installation.
@@ -70,8 +59,7 @@ public final class Installation {
         } else {
             refuseTaken(name, id, taken);
         }
-        Path draft = module.current().resolveSibling("." + name + ".new");
-        FileTree.delete(draft);
+        Path draft = Modules.newDraft(module);
         List<String> warnings;
         try {
             warnings = ModuleArchive.unpack(archive, draft);
@@ -85,7 +73,7 @@ public final class Installation {
         }
         Files.createDirectories(module.userVar());
         modules.writeId(module, chosen);
-        boolean isBackup = templates.isBackup(archive);
+        boolean isBackup = new Templates(home).isBackup(archive);
         return new Installed(chosen, archive, isBackup, found.size() > 1, warnings);
     }
 
@@ -105,8 +93,8 @@ public final class Installation {
     public @Nullable Path uninstall(String name, List<Path> directories)
             throws IOException, CommandFailed {
         ModuleHome module = modules.required(name);
-        Path backup = templates.backups().resolve(name + ".safe");
-        boolean hasKey = Files.exists(module.current().resolve(KEY));
+        Path backup = new Templates(home).backups().resolve(name + ".safe");
+        boolean hasKey = Files.exists(module.current().resolve(Modules.KEY_FILE));
         ModuleArchive.pack(module.current(), backup);
         discard(name, directories);
         if (new Quarantines(module.quarantine()).ids().isEmpty()) {
@@ -128,17 +116,12 @@ public final class Installation {
         FileTree.deleteAround(module.quarantine());
     }
 
-    /** Gives a stopped module another id, and so other ports. */
-    public void renumber(String name, int id) throws IOException, CommandFailed {
-        modules.writeId(modules.required(name), id);
-    }
-
-    private static void keepKey(ModuleHome module, Path draft) throws IOException {
-        Path key = module.current().resolve(KEY);
+    static void keepKey(ModuleHome module, Path draft) throws IOException {
+        Path key = module.current().resolve(Modules.KEY_FILE);
         if (Files.exists(key)) {
             Files.copy(
                     key,
-                    draft.resolve(KEY),
+                    draft.resolve(Modules.KEY_FILE),
                     StandardCopyOption.COPY_ATTRIBUTES,
                     StandardCopyOption.REPLACE_EXISTING);
         }
@@ -186,7 +169,7 @@ public final class Installation {
             }
             return List.of(path);
         }
-        List<Path> found = templates.named(file);
+        List<Path> found = new Templates(home).named(file);
         if (found.isEmpty()) {
             throw new CommandFailed(
                             Problem.Code.NOT_FOUND,

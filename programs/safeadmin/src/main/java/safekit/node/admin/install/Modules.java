@@ -3,13 +3,11 @@ package safekit.node.admin.install;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
@@ -17,6 +15,7 @@ import safekit.core.config.Spelling;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleReader;
 import safekit.linux.file.DurableFile;
+import safekit.linux.file.FileTree;
 import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.setup.ActiveConfig;
@@ -25,33 +24,24 @@ import safekit.node.setup.ActiveConfig;
  * Knows which modules are installed on this node. A module is installed when {@code
  * SAFE/modules/AM} exists; its id is in {@code SAFEUSERVAR/id}. Each call reads the disk.
  */
-public final class Modules {
+public record Modules(Home home) {
     /** A directory in SAFE/modules that is no module. */
     static final String LAST_CONFIGURATIONS = "lastconfig";
+
+    /** The module's own key, relative to its edited or active files. */
+    public static final String KEY_FILE = "conf/modulekey.dat";
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
 
     private static final System.Logger LOG = System.getLogger(Modules.class.getName());
 
-    private final Home home;
-
-    public Modules(Home home) {
-        this.home = home;
-    }
-
     /** The names and ids of the installed modules, sorted by name. */
     public Map<String, Integer> installed() throws IOException {
         Map<String, Integer> ids = new TreeMap<>();
-        Path all = home.safe().resolve("modules");
-        if (!Files.isDirectory(all)) {
-            return ids;
-        }
-        try (Stream<Path> directories = Files.list(all)) {
-            for (Path directory : directories.toList()) {
-                String name = directory.getFileName().toString();
-                if (isName(name) && Files.exists(idFile(home.module(name)))) {
-                    ids.put(name, id(home.module(name)));
-                }
+        for (Path directory : OptionalFiles.list(home.safe().resolve("modules"), "*")) {
+            String name = directory.getFileName().toString();
+            if (isName(name) && isInstalled(name)) {
+                ids.put(name, id(home.module(name)));
             }
         }
         return ids;
@@ -59,13 +49,7 @@ public final class Modules {
 
     /** The names of the modules that have an active configuration, sorted. */
     public List<String> configured() throws IOException {
-        List<String> names = new ArrayList<>();
-        for (String name : installed().keySet()) {
-            if (isConfigured(name)) {
-                names.add(name);
-            }
-        }
-        return names;
+        return installed().keySet().stream().filter(this::isConfigured).toList();
     }
 
     public boolean isConfigured(String name) {
@@ -102,12 +86,22 @@ public final class Modules {
     public ModuleHome requiredActive(String name) throws IOException, CommandFailed {
         ModuleHome module = required(name);
         if (!isConfigured(name)) {
-            throw new CommandFailed(
-                            Problem.Code.CONFLICT,
-                            "the module %s is not configured".formatted(name))
-                    .advise("run %s", "safekit config -m " + name);
+            throw notConfigured(name).advise("run %s", "safekit config -m " + name);
         }
         return module;
+    }
+
+    /** The active configuration. Fails if there is none, or it cannot be used. */
+    public ModuleConfig requiredConfig(String name) throws IOException, CommandFailed {
+        if (!isConfigured(name)) {
+            throw notConfigured(name);
+        }
+        return ActiveConfig.read(home.module(name));
+    }
+
+    private static CommandFailed notConfigured(String name) {
+        return new CommandFailed(
+                Problem.Code.CONFLICT, "the module %s is not configured".formatted(name));
     }
 
     public int id(ModuleHome module) throws IOException {
@@ -144,7 +138,8 @@ public final class Modules {
         return Files.exists(idFile(home.module(name)));
     }
 
-    void writeId(ModuleHome module, int id) throws IOException {
+    /** The id determines the ports, so the module must be stopped. */
+    public void writeId(ModuleHome module, int id) throws IOException {
         DurableFile.write(idFile(module), id + "\n");
     }
 
@@ -161,6 +156,13 @@ public final class Modules {
 
     public static boolean isName(String name) {
         return NAME.matcher(name).matches() && !name.equals(LAST_CONFIGURATIONS);
+    }
+
+    /** Where the next edited files are prepared. Deletes what a crash has left there. */
+    static Path newDraft(ModuleHome module) throws IOException {
+        Path draft = module.current().resolveSibling("." + module.name() + ".new");
+        FileTree.delete(draft);
+        return draft;
     }
 
     private static Path idFile(ModuleHome module) {

@@ -32,9 +32,8 @@ public final class PortList {
             ports.add(new Ports.Port("farm", "port", "UDP", farm.port(moduleId)));
         }
         if (heart != null || config == null) {
-            ports.add(
-                    new Ports.Port(
-                            "rfs", "safenfs_port", "TCP", ModulePorts.replication(moduleId)));
+            int port = ModulePorts.replication(moduleId);
+            ports.add(new Ports.Port("rfs", "safenfs_port", "TCP", port));
         }
         return new Ports(ports);
     }

@@ -91,14 +91,12 @@ public final class Requirements {
     static List<Finding> directories(String file, ModuleConfig config) throws IOException {
         Findings findings = new Findings(file);
         if (!config.directories().isEmpty()) {
-            ReplicatedDirectory first = config.directories().getFirst();
+            var at = config.directories().getFirst().source().at();
             for (Machine.Lack lack : Machine.read().lacks()) {
                 if (lack.hinders()) {
-                    findings.error(
-                            first.source().at(), lack.what(), lack.why(), lack.howToCorrect());
+                    findings.error(at, lack.what(), lack.why(), lack.howToCorrect());
                 } else {
-                    findings.warning(
-                            first.source().at(), lack.what(), lack.why(), lack.howToCorrect());
+                    findings.warning(at, lack.what(), lack.why(), lack.howToCorrect());
                 }
             }
         }

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.Finding;
 import safekit.core.config.Findings;
+import safekit.core.config.Position;
+import safekit.core.config.Spelling;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.Errd;
 import safekit.core.config.module.application.MonitoredProcess;
@@ -22,13 +24,16 @@ import safekit.core.config.module.application.User;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.module.service.Mode;
 import safekit.core.ha.script.Family;
+import safekit.linux.file.FileTree;
 import safekit.node.script.Scripts;
 
 /**
- * Finds scripts that are executable but cannot work: Windows line ends, a byte order mark, or an
- * interpreter that is not installed. They would fail without starting or stopping anything.
+ * Finds scripts that cannot work, for example because of Windows line ends, a byte order mark, or
+ * an interpreter that is not installed. They would fail without starting or stopping anything.
+ *
+ * @param directory the module's bin directory
  */
-final class ScriptFormats {
+record ScriptFormats(Path directory, ModuleConfig config) {
     private static final int READ_BYTES = 1 << 16;
     private static final String UTF_8_MARK = "\u00ef\u00bb\u00bf";
     private static final List<String> OTHER_SCRIPTS =
@@ -42,21 +47,10 @@ final class ScriptFormats {
             Pattern.compile(
                     "(?m)^[ \\t]*(?:\\.|source)[ \\t]+\"?(?:\\.|\\$\\{?SAFEUSERBIN}?\"?)/([\\w.-]+)");
 
-    private final Path directory;
-    private final ModuleConfig config;
-
     /**
      * @param fatal false if the script may still do its work, by luck
      */
     record Defect(String what, String why, String remedy, boolean fatal) {}
-
-    /**
-     * @param directory the module's bin directory
-     */
-    ScriptFormats(Path directory, ModuleConfig config) {
-        this.directory = directory;
-        this.config = config;
-    }
 
     /** An error for each defective script or program that the module would run. */
     List<Finding> check(String file) throws IOException {
@@ -121,19 +115,50 @@ final class ScriptFormats {
                 programs.add(script);
             }
         }
+        namedPrograms().forEach(each -> programs.add(directory.resolve(each.path())));
+        programs.removeIf(program -> !Files.isRegularFile(program));
+        return programs;
+    }
+
+    /** The program of a custom checker or of an error handler, and the effect if it cannot run. */
+    private record NamedProgram(String path, Position at, String effect) {}
+
+    private List<NamedProgram> namedPrograms() {
+        var programs = new ArrayList<NamedProgram>();
         for (Checker checker : config.checkers()) {
             if (checker instanceof Checker.Custom custom) {
-                programs.add(directory.resolve(custom.exec()));
+                String effect = "the resource %s would go down".formatted(custom.resource());
+                programs.add(new NamedProgram(custom.exec(), custom.source().of("exec"), effect));
             }
         }
         Errd errd = config.errd();
-        for (MonitoredProcess process : (errd == null ? Errd.NOTHING : errd).processes()) {
-            if (process.hasHandler()) {
-                programs.add(directory.resolve(process.action()));
+        for (MonitoredProcess each : (errd == null ? Errd.NOTHING : errd).processes()) {
+            if (each.hasHandler()) {
+                String effect = "the module would be stopped and started instead";
+                programs.add(new NamedProgram(each.action(), each.source().of("action"), effect));
             }
         }
-        programs.removeIf(program -> !Files.isRegularFile(program));
         return programs;
+    }
+
+    /** Warns of programs that the configuration names, but that are missing or not executable. */
+    List<Finding> checkExecutables(String file) throws IOException {
+        var findings = new Findings(file);
+        List<String> names =
+                FileTree.files(directory).stream()
+                        .map(each -> directory.relativize(each).toString())
+                        .toList();
+        for (NamedProgram each : namedPrograms()) {
+            Path program = directory.resolve(each.path());
+            if (!Files.isRegularFile(program)) {
+                String what = "the program %s does not exist".formatted(each.path());
+                findings.warning(each.at(), what, each.effect(), Spelling.hint(each.path(), names));
+            } else if (!Files.isExecutable(program)) {
+                String what = "the program %s is not executable".formatted(each.path());
+                findings.warning(each.at(), what, each.effect(), "chmod +x " + program);
+            }
+        }
+        return findings.inReadingOrder();
     }
 
     /** The beginning of a file, one character for each byte. */

@@ -42,11 +42,7 @@ public enum SetupScript {
     /** What this node lacks to run a configured module's application; empty if nothing. */
     public static String unmet(ModuleHome module, ModuleConfig config) throws IOException {
         try {
-            String _ =
-                    CHECK.run(
-                            module.home(),
-                            module.active(),
-                            Scripts.environment(module, config.user()));
+            CHECK.run(module.home(), module.active(), Scripts.environment(module, config.user()));
             return "";
         } catch (CommandFailed unmet) {
             return unmet.problem().cause();
@@ -71,18 +67,9 @@ public enum SetupScript {
         try {
             var output = new ScriptOutput.ToFile(file, LONGEST_OUTPUT);
             var end = new CompletableFuture<ScriptEnd>();
-            var _ =
-                    ScriptRunner.start(
-                            new Script(
-                                    script,
-                                    List.of(action),
-                                    environment,
-                                    bin,
-                                    output,
-                                    timeout,
-                                    GRACE),
-                            _ -> {},
-                            end::complete);
+            var call =
+                    new Script(script, List.of(action), environment, bin, output, timeout, GRACE);
+            ScriptRunner.start(call, _ -> {}, end::complete);
             ScriptEnd how = end.join();
             String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
             if (how.equals(new ScriptEnd.Exited(0))) {

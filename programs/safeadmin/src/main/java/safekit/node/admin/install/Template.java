@@ -16,20 +16,15 @@ import safekit.node.home.Home;
 /** A {@code .safe} file from which {@code init} creates a module. */
 public record Template(Path archive, String userconfig, TemplateDeclaration declaration) {
     static Template read(Path archive) throws IOException, CommandFailed {
-        String xml =
-                usable(
-                        XmlBytes.decode(
-                                archive + ": conf/userconfig.xml",
-                                ModuleArchive.userconfig(archive)));
+        byte[] userconfig = ModuleArchive.userconfig(archive);
+        String xml = usable(XmlBytes.decode(archive + ": conf/userconfig.xml", userconfig));
         byte[] declared = ModuleArchive.file(archive, Path.of(TemplateDeclaration.FILE));
         if (declared == null) {
             return new Template(archive, xml, TemplateDeclaration.implicit(xml));
         }
         String file = archive + ": " + TemplateDeclaration.FILE;
-        return new Template(
-                archive,
-                xml,
-                usable(TemplateDeclaration.read(file, usable(XmlBytes.decode(file, declared)))));
+        String text = usable(XmlBytes.decode(file, declared));
+        return new Template(archive, xml, usable(TemplateDeclaration.read(file, text)));
     }
 
     private static <T> T usable(Parsed<T> parsed) throws CommandFailed {

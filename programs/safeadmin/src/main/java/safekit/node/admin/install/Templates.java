@@ -3,7 +3,6 @@ package safekit.node.admin.install;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -32,11 +31,7 @@ public record Templates(Home home) {
 
     /** A damaged file is listed with its error, so that it does not hide the others. */
     public TemplateList list() throws IOException {
-        var templates = new ArrayList<TemplateList.Template>();
-        for (Path file : all()) {
-            templates.add(describe(file));
-        }
-        return new TemplateList(templates);
+        return new TemplateList(all().stream().map(this::describe).toList());
     }
 
     private TemplateList.Template describe(Path file) {

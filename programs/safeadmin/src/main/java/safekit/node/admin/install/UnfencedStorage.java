@@ -1,9 +1,6 @@
 package safekit.node.admin.install;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,8 +49,7 @@ public record UnfencedStorage(Modules modules) {
 
     private static List<String> of(ModuleConfig config) throws IOException {
         var storage = new SharedStorage(config);
-        Path guest =
-                storage.guestDefinition().map(Path::of).filter(Files::isRegularFile).orElse(null);
-        return storage.unfenced(guest == null ? "" : new String(Files.readAllBytes(guest), UTF_8));
+        String guest = storage.guestDefinition().orElse(null);
+        return storage.unfenced(guest == null ? "" : OptionalFiles.text(Path.of(guest)));
     }
 }

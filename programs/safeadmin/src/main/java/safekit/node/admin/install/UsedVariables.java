@@ -5,13 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import safekit.core.config.xml.XmlBytes;
 import safekit.node.home.ModuleHome;
 
 /**
@@ -28,27 +26,15 @@ public record UsedVariables(Map<String, String> values) {
             throws IOException {
         var used = new TreeMap<String, String>();
         for (Path tree : List.of(module.current(), module.active())) {
-            String text = text(tree.resolve("conf/userconfig.xml"));
+            String text = Configuration.xmlText(tree.resolve("conf/userconfig.xml"));
             environment.forEach(
                     (name, value) -> {
-                        if (text.contains("%" + name + "%")) {
+                        if (text != null && text.contains("%" + name + "%")) {
                             used.put(name, value);
                         }
                     });
         }
         return new UsedVariables(used);
-    }
-
-    /**
-     * Reads a userconfig.xml. The text is empty for a file that is missing or cannot be decoded:
-     * its check says so.
-     */
-    static String text(Path file) throws IOException {
-        String text =
-                Files.exists(file)
-                        ? XmlBytes.decode(file.toString(), Files.readAllBytes(file)).value()
-                        : null;
-        return text == null ? "" : text;
     }
 
     /** One line, written like the query of a URL. */

@@ -52,9 +52,9 @@ final class VirtualHosts {
                     """
                             .formatted(
                                     ConfigSignature.WRITTEN,
-                                    quoted(name.name()),
-                                    quoted("" + shown),
-                                    quoted("" + own));
+                                    Wrappers.quoted(name.name()),
+                                    Wrappers.quoted("" + shown),
+                                    Wrappers.quoted("" + own));
             Files.writeString(scripts.resolve(name.envFile()), text);
             FileTree.sync(scripts.resolve(name.envFile()));
         }
@@ -72,9 +72,5 @@ final class VirtualHosts {
         FileTree.sync(draft);
         Files.move(draft, own, StandardCopyOption.ATOMIC_MOVE);
         return own;
-    }
-
-    private static String quoted(String text) {
-        return "'" + text.replace("'", "'\\''") + "'";
     }
 }

@@ -64,7 +64,7 @@ final class Wrappers {
                         module.name(),
                         beginning(),
                         writable(),
-                        addresses("set", "exit 1"),
+                        addresses("set"),
                         application(family().start(), ModuleState.WAIT, serving(), "start"));
     }
 
@@ -82,7 +82,7 @@ final class Wrappers {
                         module.name(),
                         beginning(),
                         application(family().stop(), serving(), ModuleState.WAIT, "stop"),
-                        addresses("remove", "exit 1"));
+                        addresses("remove"));
     }
 
     private Family family() {
@@ -95,16 +95,9 @@ final class Wrappers {
 
     /** The first lines of both scripts: the environment, and a check that the module is stopped. */
     private String beginning() {
-        String variables =
-                environment.entrySet().stream()
-                        .map(
-                                each ->
-                                        "export "
-                                                + each.getKey()
-                                                + "="
-                                                + quoted(each.getValue())
-                                                + "\n")
-                        .collect(Collectors.joining());
+        var variables = new StringBuilder();
+        environment.forEach(
+                (name, value) -> variables.append("export " + name + "=" + quoted(value) + "\n"));
         return variables
                 + """
                 if ! "$SAFE/safekit" state -lq >/dev/null; then
@@ -137,10 +130,8 @@ final class Wrappers {
                                 .collect(Collectors.joining(" ")));
     }
 
-    private String addresses(String deed, String otherwise) {
-        return config.vip() == null
-                ? ""
-                : "\"$SAFE/safekit\" vip " + deed + " || " + otherwise + "\n";
+    private String addresses(String action) {
+        return config.vip() == null ? "" : "\"$SAFE/safekit\" vip " + action + " || exit 1\n";
     }
 
     private String application(String name, ModuleState now, ModuleState next, String action)

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.core.base.DisplayState;
@@ -13,6 +13,8 @@ import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.ha.maintenance.Observation;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Poll;
 import safekit.linux.mount.WriteProtection;
 import safekit.linux.process.ProcessIdentity;
 import safekit.node.admin.install.FreedDirectories;
@@ -61,7 +63,7 @@ public record CommandRuns(Modules modules, ModuleStates states, MaintenanceKeepe
             ModuleHome module, ProcessIdentity owner, String author, Reporter reporter)
             throws IOException, CommandFailed {
         String name = module.name();
-        ModuleConfig config = config(module);
+        ModuleConfig config = modules.requiredConfig(module.name());
         DisplayState state = settled(name, reporter);
         if (state.state() == ModuleState.WAIT) {
             throw new CommandFailed(
@@ -123,12 +125,8 @@ public record CommandRuns(Modules modules, ModuleStates states, MaintenanceKeepe
             }
             List<String> stopped = stoppedServices(module, run);
             if (!stopped.isEmpty()) {
-                restart(
-                        name,
-                        String.join(", ", stopped) + " is stopped",
-                        mayRestart,
-                        restart,
-                        reporter);
+                String why = String.join(", ", stopped) + " is stopped";
+                restart(name, why, mayRestart, restart, reporter);
                 mayRestart = false;
             }
         } finally {
@@ -155,7 +153,7 @@ public record CommandRuns(Modules modules, ModuleStates states, MaintenanceKeepe
         if (!serves(module.name())) {
             return List.of();
         }
-        var stopped = new ArrayList<>(ServiceGuard.stopped(config(module)));
+        var stopped = new ArrayList<>(ServiceGuard.stopped(modules.requiredConfig(module.name())));
         if (new MaintenanceFiles(module).window().on()) {
             stopped.removeAll(run.inactive());
         }
@@ -183,16 +181,15 @@ public record CommandRuns(Modules modules, ModuleStates states, MaintenanceKeepe
 
     /** Waits until the run is over for the keeper. Returns what prevents that, or an empty text. */
     private String awaitResumption(ModuleHome module) throws IOException {
-        long deadline = System.nanoTime() + CHECK_TIMEOUT.toNanos();
+        Deadline deadline = Deadline.after(CHECK_TIMEOUT);
         while (keeper.hasRun(module)) {
             Observation seen = keeper.observation(module.name());
             if (seen.result() == Observation.Result.FAILED) {
                 return seen.detail();
             }
-            if (System.nanoTime() - deadline > 0) {
+            if (!Poll.again(deadline, POLL)) {
                 return "its checks have no result after %d s".formatted(CHECK_TIMEOUT.toSeconds());
             }
-            LockSupport.parkNanos(POLL.toNanos());
         }
         return "";
     }
@@ -203,9 +200,8 @@ public record CommandRuns(Modules modules, ModuleStates states, MaintenanceKeepe
 
     /** Waits for the end of a transition. */
     private DisplayState settled(String name, Reporter reporter) throws IOException, CommandFailed {
-        ModuleStates.Wanted stable = state -> state.substate() != Substate.Transient;
-        if (stable.isReached(states.of(name))
-                || states.await(name, stable, QUIET_SECONDS, reporter)) {
+        Predicate<DisplayState> stable = state -> state.substate() != Substate.Transient;
+        if (stable.test(states.of(name)) || states.await(name, stable, QUIET_SECONDS, reporter)) {
             return states.of(name);
         }
         reporter.warn("%s: waiting for the end of %s.".formatted(name, states.of(name)));
@@ -215,15 +211,5 @@ public record CommandRuns(Modules modules, ModuleStates states, MaintenanceKeepe
                     .advise("%s shows why", "safekit status");
         }
         return states.of(name);
-    }
-
-    private ModuleConfig config(ModuleHome module) throws IOException, CommandFailed {
-        ModuleConfig config = modules.active(module.name());
-        if (config == null) {
-            throw new CommandFailed(
-                    Problem.Code.CONFLICT,
-                    "the module %s is not configured".formatted(module.name()));
-        }
-        return config;
     }
 }

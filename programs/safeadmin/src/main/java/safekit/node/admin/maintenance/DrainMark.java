@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import safekit.linux.file.DurableFile;
 import safekit.node.store.KeptValues;
 
@@ -42,8 +41,7 @@ public final class DrainMark {
     }
 
     public List<String> stopped() throws IOException {
-        String names = KeptValues.open(file).text("stopped", "");
-        return Stream.of(names.split(" ", -1)).filter(each -> !each.isEmpty()).toList();
+        return RunRecord.words(KeptValues.open(file).text("stopped", ""));
     }
 
     String author() throws IOException {

@@ -1,6 +1,7 @@
 package safekit.node.admin.maintenance;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -29,7 +30,8 @@ import safekit.core.ha.maintenance.Directive.Supervision;
 import safekit.core.ha.maintenance.Observation;
 import safekit.core.ha.maintenance.Reports;
 import safekit.core.ha.maintenance.Window;
-import safekit.core.protocol.local.LocalMessage.Request;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Threads;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.supervision.BootStarts;
 import safekit.node.admin.supervision.ModuleStates;
@@ -70,8 +72,8 @@ public final class MaintenanceKeeper implements AutoCloseable {
 
     private final Map<String, Observation> observations = new ConcurrentHashMap<>();
 
-    /** When a checker's command was last refused, by module, as {@link System#nanoTime}. */
-    private final Map<String, Long> refusedAt = new ConcurrentHashMap<>();
+    /** Until when a checker's refused command counts as a failed check, by module. */
+    private final Map<String, Deadline> refusals = new ConcurrentHashMap<>();
 
     /** Why the last reconciliation failed, by module. Guarded by this. */
     private final Map<String, String> failures = new HashMap<>();
@@ -113,7 +115,7 @@ public final class MaintenanceKeeper implements AutoCloseable {
             }
         }
         applied.clear(); // Only now are the processes known that an earlier safeadmin left.
-        Thread.ofPlatform().name("maintenance").daemon().start(this::loop);
+        Threads.start("maintenance", this::loop);
     }
 
     /** Has {@link #reconcile} run soon, without waiting for it. */
@@ -121,15 +123,11 @@ public final class MaintenanceKeeper implements AutoCloseable {
         wakeups.release();
     }
 
-    private void loop() {
-        try {
-            while (!closed) {
-                long pause = reconcile() ? BUSY_MILLIS : IDLE_MILLIS;
-                boolean _ = wakeups.tryAcquire(pause, TimeUnit.MILLISECONDS);
-                int _ = wakeups.drainPermits();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    private void loop() throws InterruptedException {
+        while (!closed) {
+            long pause = reconcile() ? BUSY_MILLIS : IDLE_MILLIS;
+            boolean _ = wakeups.tryAcquire(pause, TimeUnit.MILLISECONDS);
+            int _ = wakeups.drainPermits();
         }
     }
 
@@ -212,7 +210,7 @@ public final class MaintenanceKeeper implements AutoCloseable {
         boolean observing =
                 applied.getOrDefault(module, Directive.NONE).supervision() == Supervision.OBSERVING;
         if (observing) {
-            refusedAt.put(module, System.nanoTime());
+            refusals.put(module, Deadline.after(Duration.ofSeconds(Observation.GRACE_SECONDS)));
         }
         return observing;
     }
@@ -350,9 +348,8 @@ public final class MaintenanceKeeper implements AutoCloseable {
         if ((observing || !confirmed) && supervisor.runs(name)) {
             seen = ask(name, directive);
         }
-        Long refused = refusedAt.get(name);
-        long grace = TimeUnit.SECONDS.toNanos(Observation.GRACE_SECONDS);
-        if (observing && refused != null && System.nanoTime() - refused < grace) {
+        Deadline refusal = refusals.get(name);
+        if (observing && refusal != null && !refusal.hasPassed()) {
             seen = new Observation(Observation.Result.FAILED, "a checker asks for a restart");
         }
         applied.put(name, directive);
@@ -361,17 +358,12 @@ public final class MaintenanceKeeper implements AutoCloseable {
     }
 
     private Observation ask(String module, Directive directive) throws IOException, CommandFailed {
-        var said = new StringBuilder();
-        Request request = Request.of("safeadmin", "maintenance", directive.print());
-        int code =
-                supervisor
-                        .questions()
-                        .askPatiently(module, request, output -> said.append(output.text()));
-        if (code != 0) {
-            throw new CommandFailed(
-                    Code.FAILED, "the module's process answers: " + said.toString().strip());
+        var reply = supervisor.questions().call(module, "maintenance", directive.print());
+        String text = reply.output() + reply.errors();
+        if (reply.code() != 0) {
+            throw new CommandFailed(Code.FAILED, "the module's process answers: " + text.strip());
         }
-        return Observation.parse(said.toString());
+        return Observation.parse(text);
     }
 
     /** The mirrors and farms whose application runs on this node. */

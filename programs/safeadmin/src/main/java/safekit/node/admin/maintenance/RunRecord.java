@@ -75,7 +75,7 @@ record RunRecord(
         return new RunRecord(owner, author, since, true, inactive, disabled);
     }
 
-    private static List<String> words(String text) {
+    static List<String> words(String text) {
         return Stream.of(text.split(" ", -1)).filter(each -> !each.isEmpty()).toList();
     }
 

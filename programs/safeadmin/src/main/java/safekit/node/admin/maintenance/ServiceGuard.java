@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import safekit.core.config.module.ModuleConfig;
+import safekit.node.admin.install.OptionalFiles;
 import safekit.node.errd.ModuleServices;
 import safekit.node.errd.ResolvedService;
 import safekit.node.errd.Systemctl;
@@ -100,12 +101,9 @@ final class ServiceGuard {
 
     private static void unblock(ModuleHome module, String unit) throws IOException {
         Path directory = RUNTIME_UNITS.resolve(unit + ".d");
-        if (Files.deleteIfExists(dropIn(module, unit))) {
-            try (Stream<Path> others = Files.list(directory)) {
-                if (others.findAny().isEmpty()) {
-                    Files.delete(directory);
-                }
-            }
+        if (Files.deleteIfExists(dropIn(module, unit))
+                && OptionalFiles.list(directory, "*").isEmpty()) {
+            Files.delete(directory);
         }
     }
 

@@ -5,17 +5,6 @@ package safekit.node.admin.proxy;
  * need not wait for silence. safeadmin calls it by one thread for each module.
  */
 public interface HeartbeatProxies {
-    /** Does nothing. This is for tests, and for modules without heartbeats. */
-    HeartbeatProxies NONE =
-            new HeartbeatProxies() {
-                @Override
-                public void begin(String module, long deadIncarnation) {}
-
-                @Override
-                public Handover end(String module) {
-                    return new Handover(0, false);
-                }
-            };
 
     /**
      * Begins to stand in for the module, because no process of it runs. All incarnations up to this

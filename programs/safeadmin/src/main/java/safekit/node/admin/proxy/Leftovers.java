@@ -7,7 +7,6 @@ import java.util.List;
 import safekit.core.base.ModuleState;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.address.VirtualIp;
-import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.config.module.service.Mode;
 import safekit.core.ha.script.Action;
 import safekit.core.ha.script.ScriptCall;
@@ -15,6 +14,7 @@ import safekit.core.ha.script.ScriptTable;
 import safekit.linux.fuse.FuseMount;
 import safekit.linux.mount.WriteProtection;
 import safekit.node.address.VirtualAddresses;
+import safekit.node.admin.install.FreedDirectories;
 import safekit.node.farm.FarmTraffic;
 import safekit.node.home.ModuleHome;
 import safekit.node.script.ApplicationMark;
@@ -40,7 +40,7 @@ public final class Leftovers {
         var problems = new ArrayList<String>();
         new ApplicationMark(home).orphanInBackground();
         attempt(problems, "kill the running scripts", () -> OrphanedScript.killAll(home));
-        for (Path directory : directories(config)) {
+        for (Path directory : FreedDirectories.of(config)) {
             attempt(problems, "abort " + directory, () -> FuseMount.abort(directory));
         }
         VirtualIp vip = config.vip();
@@ -66,22 +66,13 @@ public final class Leftovers {
         attempt(problems, "end the running scripts", () -> OrphanedScript.endAll(home));
         new ApplicationMark(home).orphan(); // Before a stop script can fail.
         stopScripts(home, config, log);
-        for (Path directory : directories(config)) {
-            attempt(
-                    problems,
-                    "detach " + directory,
-                    () -> {
-                        boolean _ = FuseMount.detachDead(directory);
-                    });
-            attempt(
-                    problems,
-                    "fence " + directory,
-                    () -> {
-                        boolean _ =
-                                writeProtected
-                                        ? WriteProtection.raise(directory)
-                                        : WriteProtection.lift(directory);
-                    });
+        for (Path directory : FreedDirectories.of(config)) {
+            attempt(problems, "detach " + directory, () -> FuseMount.detachDead(directory));
+            if (writeProtected) {
+                attempt(problems, "fence " + directory, () -> WriteProtection.raise(directory));
+            } else {
+                attempt(problems, "fence " + directory, () -> WriteProtection.lift(directory));
+            }
         }
         if (config.farm() != null) {
             // Until now they forwarded packets of clients that still reached this node.
@@ -105,13 +96,6 @@ public final class Leftovers {
                 ScriptTable.calls(ModuleState.WAIT, ModuleState.STOP, Action.stop, options)) {
             boolean _ = scripts.runLimited(call);
         }
-    }
-
-    private static List<Path> directories(ModuleConfig config) {
-        return config.directories().stream()
-                .map(ReplicatedDirectory::directory)
-                .map(Path::of)
-                .toList();
     }
 
     private interface Act {

@@ -13,6 +13,7 @@ import safekit.core.ha.mirror.HeartbeatProxy;
 import safekit.core.protocol.bytes.Refusal;
 import safekit.linux.clock.BootClock;
 import safekit.linux.clock.BootId;
+import safekit.linux.concurrent.Threads;
 import safekit.node.heartbeat.Heartbeats;
 import safekit.node.heartbeat.Listener;
 import safekit.node.setup.ModuleSetup;
@@ -80,12 +81,8 @@ public final class ModuleProxy {
                         setup.routes(),
                         speaker,
                         new FromHeartbeats());
-        thread =
-                Thread.ofPlatform()
-                        .daemon()
-                        .name("warden " + setup.home().name())
-                        .uncaughtExceptionHandler(this::broken)
-                        .unstarted(this::run);
+        thread = Threads.unstarted("warden " + setup.home().name(), this::run);
+        thread.setUncaughtExceptionHandler(this::broken);
     }
 
     /**
@@ -160,18 +157,14 @@ public final class ModuleProxy {
         return state.generation();
     }
 
-    private void run() {
-        try {
-            while (!stopped) {
-                long wait = Math.max(0, state.nextPulseAt() - BootClock.nanos());
-                Runnable next = mailbox.poll(wait, TimeUnit.NANOSECONDS);
-                if (next != null) {
-                    next.run();
-                }
-                execute(HeartbeatProxy.turn(state, BootClock.nanos()));
+    private void run() throws InterruptedException {
+        while (!stopped) {
+            long wait = Math.max(0, state.nextPulseAt() - BootClock.nanos());
+            Runnable next = mailbox.poll(wait, TimeUnit.NANOSECONDS);
+            if (next != null) {
+                next.run();
             }
-        } catch (InterruptedException ended) {
-            Thread.currentThread().interrupt();
+            execute(HeartbeatProxy.turn(state, BootClock.nanos()));
         }
     }
 

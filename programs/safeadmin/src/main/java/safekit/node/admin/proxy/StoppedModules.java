@@ -19,6 +19,7 @@ import safekit.core.diagnostics.message.Level;
 import safekit.core.diagnostics.message.LogLine;
 import safekit.core.diagnostics.message.Message;
 import safekit.core.ha.generation.GenerationRecord;
+import safekit.linux.concurrent.Interrupts;
 import safekit.linux.mount.WriteProtection;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.volume.Volumes;
@@ -78,13 +79,9 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
             }
             protection(its, config);
             ModuleSetup setup = ModuleSetup.read(its, modules.id(its), "");
-            wardens.put(
-                    module,
-                    ModuleProxy.start(
-                            setup,
-                            deadIncarnation,
-                            anchorHolds.test(setup),
-                            before.reservedNanos()));
+            boolean anchored = anchorHolds.test(setup);
+            var proxy = ModuleProxy.start(setup, deadIncarnation, anchored, before.reservedNanos());
+            wardens.put(module, proxy);
         } catch (StartDeferredException expected) {
             // In a cluster of three nodes, a new mirror learns its peer after its configuration.
             LOG.log(
@@ -132,11 +129,9 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
             return new Handover(0, false);
         }
         try {
-            warden.stop();
+            Interrupts.run(warden::stop);
         } catch (IOException e) {
             LOG.log(System.Logger.Level.ERROR, "the stand-in for {0}: {1}", module, e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
         return new Handover(warden.reservedNanos(), warden.diedAsPrimary());
     }

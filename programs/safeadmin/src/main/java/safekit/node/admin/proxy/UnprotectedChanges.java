@@ -12,12 +12,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import safekit.core.ha.generation.Boot;
 import safekit.core.ha.generation.GenerationRecord;
 import safekit.core.ha.generation.Standing;
+import safekit.linux.concurrent.Deadline;
 
 /**
  * Finds changes that were made in the data of a pair while no write protection protected it:
@@ -33,13 +33,7 @@ final class UnprotectedChanges {
      */
     private static final Duration PAIRED = Duration.ofSeconds(12);
 
-    private final long deadline;
-    private final FileTime fenced;
-
-    private UnprotectedChanges(Duration patience, FileTime fenced) {
-        this.deadline = System.nanoTime() + patience.toNanos();
-        this.fenced = fenced;
-    }
+    private UnprotectedChanges() {}
 
     /**
      * The first changed file that was found.
@@ -54,7 +48,7 @@ final class UnprotectedChanges {
             return Optional.empty();
         }
         try {
-            return new UnprotectedChanges(patience, FileTime.from(fenced)).change(directories);
+            return search(directories, FileTime.from(fenced), Deadline.after(patience));
         } catch (NoSuchFileException gone) { // Somebody works there now.
             return Optional.of(Path.of(gone.getFile()));
         } catch (DirectoryIteratorException broken) {
@@ -70,21 +64,22 @@ final class UnprotectedChanges {
         return generation.standing() == Standing.SHARED ? written.plus(PAIRED) : null;
     }
 
-    private Optional<Path> change(List<Path> directories) throws IOException {
+    private static Optional<Path> search(List<Path> directories, FileTime since, Deadline deadline)
+            throws IOException {
         var left = new ArrayDeque<Path>(directories);
         while (!left.isEmpty()) {
             Path directory = left.poll();
-            if (changed(directory)) {
+            if (changed(directory, since)) {
                 return Optional.of(directory);
             }
             try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
                 for (Path entry : entries) {
-                    if (System.nanoTime() > deadline) {
+                    if (deadline.hasPassed()) {
                         return Optional.empty();
                     }
                     if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
                         left.add(entry);
-                    } else if (changed(entry)) {
+                    } else if (changed(entry, since)) {
                         return Optional.of(entry);
                     }
                 }
@@ -93,9 +88,9 @@ final class UnprotectedChanges {
         return Optional.empty();
     }
 
-    private boolean changed(Path path) throws IOException {
-        Map<String, Object> found =
-                Files.readAttributes(path, "unix:ctime", LinkOption.NOFOLLOW_LINKS);
-        return found.get("ctime") instanceof FileTime changed && changed.compareTo(fenced) > 0;
+    private static boolean changed(Path path, FileTime since) throws IOException {
+        return Files.getAttribute(path, "unix:ctime", LinkOption.NOFOLLOW_LINKS)
+                        instanceof FileTime changed
+                && changed.compareTo(since) > 0;
     }
 }

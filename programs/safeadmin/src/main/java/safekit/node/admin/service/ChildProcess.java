@@ -6,7 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Poll;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.FileTree;
 import safekit.linux.file.SpaceReserve;
@@ -44,7 +45,7 @@ final class ChildProcess implements ServiceControl {
     /** Set once the boot setting has been applied or overridden. */
     private final BootMark decided;
 
-    private long nextRestart = System.nanoTime();
+    private Deadline nextRestart = Deadline.after(Duration.ZERO);
 
     ChildProcess(Home home, String name, Path directory, Path log) {
         this.home = home;
@@ -79,7 +80,7 @@ final class ChildProcess implements ServiceControl {
     }
 
     private void launch() throws IOException {
-        nextRestart = System.nanoTime() + RESTART_INTERVAL.toNanos();
+        nextRestart = Deadline.after(RESTART_INTERVAL);
         SpaceReserve.write(log, () -> PrivateFile.ensure(log));
         List<String> command = List.of("setsid", home.bin().resolve(name).toString());
         var builder = new ProcessBuilder(OomProtection.unprotected(command));
@@ -122,11 +123,7 @@ final class ChildProcess implements ServiceControl {
         if (entry == null || !identity.isAlive() || !Signals.send(entry, signal)) {
             return true;
         }
-        long deadline = System.nanoTime() + STOP_TIMEOUT.toNanos();
-        while (identity.isAlive() && deadline - System.nanoTime() > 0) {
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-        }
-        return !identity.isAlive();
+        return Poll.until(STOP_TIMEOUT, POLL_INTERVAL, () -> !identity.isAlive());
     }
 
     @Override
@@ -137,7 +134,7 @@ final class ChildProcess implements ServiceControl {
             }
             decided.set();
         }
-        if (state() == State.CRASHED && System.nanoTime() - nextRestart >= 0) {
+        if (state() == State.CRASHED && nextRestart.hasPassed()) {
             launch();
         }
         FileTree.limit(log, MAX_LOG_BYTES);

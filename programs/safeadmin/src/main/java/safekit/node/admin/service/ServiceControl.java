@@ -28,9 +28,7 @@ public interface ServiceControl {
                 ServiceManager.ofThisProcess().isThere()
                         && home.equals(Home.of(Path.of("/opt/safekit"), ""))
                         && Files.exists(Path.of("/usr/lib/systemd/system", name + ".service"));
-        return packaged
-                ? new SystemdUnit("systemctl", name)
-                : new ChildProcess(home, name, directory, log);
+        return packaged ? new SystemdUnit(name) : new ChildProcess(home, name, directory, log);
     }
 
     State state() throws IOException;

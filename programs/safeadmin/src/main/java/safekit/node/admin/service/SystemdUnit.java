@@ -1,17 +1,12 @@
 package safekit.node.admin.service;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.process.Program;
 
-/**
- * A service as a unit of systemd, which starts it at boot and restarts it after a crash.
- *
- * @param systemctl the program to run
- */
-record SystemdUnit(String systemctl, String name) implements ServiceControl {
+/** A service as a unit of systemd, which starts it at boot and restarts it after a crash. */
+record SystemdUnit(String name) implements ServiceControl {
     private static final String TIMEOUT_SECONDS = "60";
 
     @Override
@@ -59,25 +54,18 @@ record SystemdUnit(String systemctl, String name) implements ServiceControl {
     }
 
     private String run(String... arguments) throws IOException {
-        var command = new ArrayList<>(List.of("timeout", TIMEOUT_SECONDS, systemctl));
-        command.addAll(List.of(arguments));
-        command.add(name + ".service");
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        process.getOutputStream().close();
-        try (var stream = process.getInputStream()) {
-            String output = new String(stream.readAllBytes(), StandardCharsets.UTF_8).strip();
-            if (process.waitFor() != 0) {
-                throw new IOException(
-                        "systemctl %s %s.service failed: %s"
-                                .formatted(
-                                        arguments[0],
-                                        name,
-                                        output.isEmpty() ? "systemd does not answer" : output));
-            }
-            return output;
-        } catch (InterruptedException ended) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for systemctl");
+        Program.Result result =
+                Program.of("timeout", TIMEOUT_SECONDS, "systemctl")
+                        .arguments(List.of(arguments))
+                        .arguments(List.of(name + ".service"))
+                        .mergeErrors()
+                        .run(Deadline.UNLIMITED);
+        String output = result.output().strip();
+        if (!result.succeeded()) {
+            String reason = output.isEmpty() ? "systemd does not answer" : output;
+            throw new IOException(
+                    "systemctl %s %s.service failed: %s".formatted(arguments[0], name, reason));
         }
+        return output;
     }
 }

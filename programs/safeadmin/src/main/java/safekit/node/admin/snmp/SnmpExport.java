@@ -1,6 +1,7 @@
 package safekit.node.admin.snmp;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -8,6 +9,7 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,8 +25,10 @@ import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.snmp.SnmpAccess;
 import safekit.core.diagnostics.snmp.SnmpTable;
 import safekit.core.diagnostics.status.Verdict;
+import safekit.linux.concurrent.Threads;
 import safekit.node.admin.event.EventBus;
 import safekit.node.admin.install.Modules;
+import safekit.node.admin.install.OptionalFiles;
 import safekit.node.admin.operation.Dispatcher;
 import safekit.node.admin.supervision.MembershipPublisher;
 import safekit.node.home.Home;
@@ -78,27 +82,23 @@ public final class SnmpExport implements AutoCloseable {
     }
 
     public void start(VerdictSource verdicts) {
-        Thread.ofPlatform().name("snmp").daemon().start(() -> run(verdicts));
+        Threads.start("snmp", () -> run(verdicts));
     }
 
-    private void run(VerdictSource verdicts) {
-        try {
-            long seconds = 0;
-            int pause;
-            do {
-                update(verdicts, seconds % REFRESH_SECONDS == 0);
-                pause = access == SnmpAccess.NONE ? REFRESH_SECONDS : 1;
-                seconds += pause;
-            } while (!closed.await(pause, TimeUnit.SECONDS));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    private void run(VerdictSource verdicts) throws InterruptedException {
+        long seconds = 0;
+        int pause;
+        do {
+            update(verdicts, seconds % REFRESH_SECONDS == 0);
+            pause = access == SnmpAccess.NONE ? REFRESH_SECONDS : 1;
+            seconds += pause;
+        } while (!closed.await(pause, TimeUnit.SECONDS));
     }
 
     private void update(VerdictSource verdicts, boolean refresh) {
         try {
             if (refresh) {
-                configure(SnmpdConfig.read(SnmpdConfig.DIRECTORY));
+                configure(configuredAccess(Path.of("/etc/snmp")));
             }
             if (access != SnmpAccess.NONE) {
                 String objects = objects(verdicts);
@@ -197,5 +197,19 @@ public final class SnmpExport implements AutoCloseable {
     @Override
     public void close() {
         closed.countDown();
+    }
+
+    /** Reads snmpd's configuration, so that SNMP needs no second setting in SafeKit. */
+    static SnmpAccess configuredAccess(Path directory) throws IOException {
+        var files = new ArrayList<>(OptionalFiles.list(directory, "{snmpd.conf,snmpd.local.conf}"));
+        files.addAll(OptionalFiles.list(directory.resolve("snmpd.conf.d"), "[!.]*.conf"));
+        var lines = new ArrayList<String>();
+        for (Path file : files) {
+            if (Files.isRegularFile(file) && Files.isReadable(file)) {
+                // Comments may have any encoding, and this one accepts all bytes.
+                lines.addAll(Files.readAllLines(file, StandardCharsets.ISO_8859_1));
+            }
+        }
+        return SnmpAccess.of(lines);
     }
 }

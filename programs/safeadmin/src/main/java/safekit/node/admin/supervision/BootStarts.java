@@ -117,16 +117,13 @@ public final class BootStarts {
 
     /** Starts the modules that {@link #note} found. */
     public synchronized void begin() {
-        awaited.forEach(
-                (name, order) -> {
-                    ModuleConfig config = modules.readable(name);
-                    boolean withMachine = order.equals(ModuleCommand.WITH_MACHINE);
-                    long delay =
-                            config == null || !withMachine
-                                    ? 0
-                                    : config.service().bootDelay().toMillis();
-                    Future<?> _ = later.schedule(() -> start(name), delay, TimeUnit.MILLISECONDS);
-                });
+        for (var entry : awaited.entrySet()) {
+            String name = entry.getKey();
+            ModuleConfig config = modules.readable(name);
+            boolean atBoot = entry.getValue().equals(ModuleCommand.WITH_MACHINE);
+            long delay = config == null || !atBoot ? 0 : config.service().bootDelay().toMillis();
+            Future<?> _ = later.schedule(() -> start(name), delay, TimeUnit.MILLISECONDS);
+        }
     }
 
     /** Called before somebody starts the module. It may get a newer configuration first. */

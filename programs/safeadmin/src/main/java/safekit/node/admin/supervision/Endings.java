@@ -26,11 +26,8 @@ public record Endings(Records records) {
                 chain.stream()
                         .filter(line -> line.key() == Message.LOCAL_STATE.key())
                         .reduce((_, later) -> later)
-                        .filter(
-                                line ->
-                                        Message.LOCAL_STATE
-                                                .firstValueIn(line)
-                                                .startsWith(ModuleState.STOP.name()))
+                        .map(Message.LOCAL_STATE::firstValueIn)
+                        .filter(state -> state.startsWith(ModuleState.STOP.name()))
                         .isPresent();
         return stopped ? Ending.of(chain) : new Ending(false, false, "");
     }

@@ -1,10 +1,12 @@
 package safekit.node.admin.supervision;
 
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import safekit.linux.file.FileTree;
@@ -98,22 +100,15 @@ public interface Launcher {
             List<String> words = new ArrayList<>(List.of("setsid"));
             words.addAll(command);
             words.addAll(arguments);
-            File out = module.userVar().resolve("process.out").toFile();
-            SpaceReserve.write(
-                    out.toPath(),
-                    () ->
-                            Files.write(
-                                    out.toPath(),
-                                    new byte[0],
-                                    StandardOpenOption.CREATE,
-                                    StandardOpenOption.APPEND));
-            FileTree.limit(out.toPath(), 1 << 20);
+            Path out = module.userVar().resolve("process.out");
+            SpaceReserve.write(out, () -> Files.write(out, new byte[0], CREATE, APPEND));
+            FileTree.limit(out, 1 << 20);
             // The process protects itself, and must know the adjustment to give to its scripts.
             return new ProcessBuilder(OomProtection.unprotected(words))
                     .directory(module.userVar().toFile())
                     .redirectErrorStream(true)
                     .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(out))
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(out.toFile()))
                     .start();
         };
     }

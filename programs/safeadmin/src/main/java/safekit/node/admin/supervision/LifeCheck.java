@@ -9,6 +9,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import safekit.core.protocol.local.LocalMessage.Request;
+import safekit.linux.concurrent.Poll;
+import safekit.linux.concurrent.Threads;
+import safekit.node.home.ModuleHome;
 import safekit.node.local.LocalConnection;
 
 /**
@@ -30,7 +33,8 @@ final class LifeCheck implements AutoCloseable {
     private final Path socket;
     private final MembershipPublisher sight;
     private volatile Duration patience;
-    private final Watcher watcher;
+    private final SupervisedProcess process;
+    private final Runnable killProcess;
     private volatile boolean closed;
     private volatile boolean answered;
 
@@ -40,41 +44,14 @@ final class LifeCheck implements AutoCloseable {
     /** The time of the last answer; before the first one, the last progress of the start. */
     private volatile long answeredAt = System.nanoTime();
 
-    /** Looks after the process. */
-    interface Watcher {
-        /**
-         * The process has answered.
-         *
-         * @param stops whether it will stop by itself and not start again
-         */
-        void lives(boolean stops);
-
-        /**
-         * The process has not answered for too long and must be killed.
-         *
-         * @param timeout that of its heartbeats
-         */
-        void isSilent(long millis, Duration timeout);
-
-        /** Whether an earlier safeadmin started the process. */
-        boolean isAdopted();
-
-        /** Whether the start of the process has made progress since the last call. */
-        boolean startAdvanced();
-
-        /**
-         * The process has never answered, has made no progress for too long, and must be killed.
-         */
-        void startHangs(long millis);
-    }
-
-    LifeCheck(String name, Path socket, ModuleSettings settings, Watcher watcher)
+    LifeCheck(ModuleHome module, ModuleSettings settings, SupervisedProcess process, Runnable kill)
             throws IOException {
-        this.name = name;
-        this.socket = socket;
+        this.name = module.name();
+        this.socket = module.socket();
         this.patience = settings.patience(name);
         this.sight = settings.sight();
-        this.watcher = watcher;
+        this.process = process;
+        this.killProcess = kill;
     }
 
     /** Takes the timeout of a new configuration. */
@@ -83,10 +60,10 @@ final class LifeCheck implements AutoCloseable {
     }
 
     void start() {
-        Thread asking = Thread.ofPlatform().name("pulse " + name).daemon().unstarted(this::ask);
+        Thread asking = Threads.unstarted("pulse " + name, this::ask);
         sight.begins(name, asking);
         asking.start();
-        Thread.ofPlatform().name("hung " + name).daemon().start(this::judge);
+        Threads.start("hung " + name, this::judge);
     }
 
     private void ask() {
@@ -120,18 +97,18 @@ final class LifeCheck implements AutoCloseable {
             answeredAt = System.nanoTime();
             answered = true;
             String first = answer.toString().lines().findFirst().orElse("");
-            watcher.lives(List.of(first.split(" ", -1)).contains(ModuleStates.ENDS));
+            process.saysThatItStops(List.of(first.split(" ", -1)).contains(ModuleStates.ENDS));
             sight.answered(name, answer.toString());
-            pause();
+            LockSupport.parkNanos(interval()); // MembershipPublisher unparks this thread.
         }
     }
 
     private void judge() {
         long last = System.nanoTime();
         while (!closed) {
-            pause();
+            Poll.pause(Duration.ofNanos(interval()));
             long now = System.nanoTime();
-            if (!listens && watcher.startAdvanced()) {
+            if (!listens && process.startAdvanced()) {
                 answeredAt = now;
             }
             // Read before the time of the last answer, because one may come just now.
@@ -153,10 +130,11 @@ final class LifeCheck implements AutoCloseable {
     private void kill(long since, long millis) {
         boolean starting = isStarting();
         if (starting) {
-            watcher.startHangs(millis);
+            process.startHung(millis);
         } else {
-            watcher.isSilent(millis, patience.multipliedBy(2));
+            process.hung(millis, patience.multipliedBy(2));
         }
+        killProcess.run();
         reportSilence(since, true);
         // The log comes last, because it may be on the disk that made the process hang.
         String what = starting ? "was starting and has made no progress" : "has not answered";
@@ -179,11 +157,7 @@ final class LifeCheck implements AutoCloseable {
     }
 
     private boolean isStarting() {
-        return watcher.isAdopted() ? !listens : !answered;
-    }
-
-    private void pause() {
-        LockSupport.parkNanos(interval());
+        return process.isAdopted() ? !listens : !answered;
     }
 
     @Override

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +12,8 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.core.protocol.local.LocalMessage.Output;
 import safekit.core.protocol.local.LocalMessage.Request;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Poll;
 import safekit.node.home.Home;
 import safekit.node.local.LocalConnection;
 
@@ -49,6 +50,13 @@ public record ModuleCalls(Home home, Predicate<String> runs) {
         }
     }
 
+    /** Like {@link #ask}, but returns all output and ignores the exit code. */
+    public String text(String name, String... words) throws IOException {
+        var text = new StringBuilder();
+        ask(name, Request.of("safeadmin", words), output -> text.append(output.text()));
+        return text.toString();
+    }
+
     /** Like {@link #askPatiently}, but returns the whole reply. */
     public ModuleReply call(String name, Request request) throws IOException, CommandFailed {
         var output = new ByteArrayOutputStream();
@@ -81,17 +89,16 @@ public record ModuleCalls(Home home, Predicate<String> runs) {
      * process runs.
      */
     private @Nullable LocalConnection connect(String name) throws IOException {
-        long end = System.nanoTime() + TO_BEGIN.toNanos();
+        Deadline deadline = Deadline.after(TO_BEGIN);
         while (runs.test(name)) {
             try {
                 return LocalConnection.to(home.module(name).socket());
             } catch (SocketException notYet) {
-                if (System.nanoTime() > end) {
+                if (!Poll.again(deadline, POLL)) {
                     throw new IOException(
                             "the process of the module " + name + " does not answer", notYet);
                 }
             }
-            LockSupport.parkNanos(POLL.toNanos());
         }
         return null;
     }

@@ -17,7 +17,7 @@ import safekit.node.store.UserSetting;
  * What safeadmin needs to know of a module's active configuration and of the switches that
  * administrators set. Thread-safe.
  */
-public record ModuleSettings(Modules modules, MembershipPublisher sight, LifeChecks lifeChecks) {
+public record ModuleSettings(Modules modules, MembershipPublisher sight) {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
     /**
@@ -31,14 +31,12 @@ public record ModuleSettings(Modules modules, MembershipPublisher sight, LifeChe
 
     /** The silence after which the module's peer counts as gone. */
     public Duration timeout(String name) throws IOException {
-        ModuleConfig config = modules.readable(name);
-        Heart heart = config == null ? null : config.heart();
+        Heart heart = heart(name);
         return heart == null ? DEFAULT_TIMEOUT : heart.timeout();
     }
 
     public boolean hasArbiter(String name) throws IOException {
-        ModuleConfig config = modules.readable(name);
-        Heart heart = config == null ? null : config.heart();
+        Heart heart = heart(name);
         return heart != null && heart.arbiter() != null;
     }
 
@@ -57,8 +55,7 @@ public record ModuleSettings(Modules modules, MembershipPublisher sight, LifeChe
      * something else.
      */
     public Duration doubt(String name) throws IOException {
-        ModuleConfig config = modules.readable(name);
-        Heart heart = config == null ? null : config.heart();
+        Heart heart = heart(name);
         if (heart == null) {
             return Duration.ZERO;
         }
@@ -118,5 +115,9 @@ public record ModuleSettings(Modules modules, MembershipPublisher sight, LifeChe
         }
         ModuleConfig config = modules.active(module.name());
         return config == null || config.service().failover();
+    }
+
+    private @Nullable Heart heart(String name) {
+        return modules.readable(name) instanceof ModuleConfig config ? config.heart() : null;
     }
 }

@@ -1,19 +1,22 @@
 package safekit.node.admin.supervision;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.ha.mirror.Phase;
 import safekit.core.protocol.local.LocalMessage.Request;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Poll;
 import safekit.node.local.Reporter;
 import safekit.node.web.ModuleSight;
 
 /** Asks the processes of modules for their states. Thread-safe. */
-public final class ModuleStates {
+public record ModuleStates(Supervisor supervisor) {
     private static final DisplayState STOPPED =
             new DisplayState(ModuleState.STOP, Substate.NotReady);
     private static final DisplayState BEGINNING =
@@ -23,13 +26,7 @@ public final class ModuleStates {
     /** By this word a process says that it will stop by itself and not start again. */
     static final String ENDS = "ends";
 
-    private static final long POLL_NANOS = 200_000_000;
-
-    private final Supervisor supervisor;
-
-    public ModuleStates(Supervisor supervisor) {
-        this.supervisor = supervisor;
-    }
+    private static final Duration POLL = Duration.ofMillis(200);
 
     /**
      * What a module process answers to the question whether it lives.
@@ -95,27 +92,21 @@ public final class ModuleStates {
         return new ModuleSight.Shown(supervisor.runs(module) ? BEGINNING : STOPPED, 0);
     }
 
-    /** The state for which somebody waits. */
-    @FunctionalInterface
-    public interface Wanted {
-        boolean isReached(DisplayState state);
-    }
-
     /**
      * Waits until the state is reached. Returns false when the caller has gone or the time is over.
      * 0 seconds means no limit.
      */
-    public boolean await(String module, Wanted wanted, int seconds, Reporter reporter)
+    public boolean await(
+            String module, Predicate<DisplayState> wanted, int seconds, Reporter reporter)
             throws IOException {
-        long end = System.nanoTime() + seconds * 1_000_000_000L;
+        Deadline end = seconds > 0 ? Deadline.after(Duration.ofSeconds(seconds)) : Deadline.never();
         while (!reporter.isAbandoned()) {
-            if (wanted.isReached(of(module))) {
+            if (wanted.test(of(module))) {
                 return true;
             }
-            if (seconds > 0 && System.nanoTime() - end > 0) {
+            if (!Poll.again(end, POLL)) {
                 return false;
             }
-            LockSupport.parkNanos(POLL_NANOS);
         }
         return false;
     }

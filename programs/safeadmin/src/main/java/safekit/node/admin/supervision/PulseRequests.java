@@ -4,14 +4,17 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import safekit.core.protocol.local.LocalMessage.Request;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Threads;
 
 /** Asks module processes for their conditions, all at once and with a timeout. */
 public final class PulseRequests {
@@ -32,48 +35,43 @@ public final class PulseRequests {
     public static Map<String, String> ask(
             ModuleCalls calls, Collection<String> modules, UnaryOperator<String> late)
             throws IOException {
-        var requests = new TreeMap<String, FutureTask<String>>();
+        var requests = new TreeMap<String, Future<String>>();
         for (String module : modules) {
-            var request = new FutureTask<>(() -> pulse(calls, module));
-            requests.put(module, request);
-            Thread.ofPlatform().daemon().name("status " + module).start(request);
+            requests.put(module, Threads.call("status " + module, () -> pulse(calls, module)));
         }
-        long deadline = System.nanoTime() + REFRESH.plus(TIMEOUT).toNanos();
+        Deadline deadline = Deadline.after(REFRESH.plus(TIMEOUT));
         var answers = new TreeMap<String, String>();
         try {
             for (var each : requests.entrySet()) {
-                try {
-                    long left = deadline - System.nanoTime();
-                    answers.put(each.getKey(), each.getValue().get(left, TimeUnit.NANOSECONDS));
-                } catch (TimeoutException unresponsive) {
-                    answers.put(each.getKey(), late.apply(each.getKey()));
-                }
+                String module = each.getKey();
+                var answer = Interrupts.orFail(module, () -> await(each.getValue(), deadline));
+                answers.put(module, answer.orElseGet(() -> late.apply(module)));
             }
             return answers;
-        } catch (ExecutionException bug) {
-            throw new IllegalStateException("asking a module process", bug);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("safeadmin ends", e);
         } finally {
             // The interrupt closes the connection of a request that still waits.
             requests.values().forEach(request -> request.cancel(true));
         }
     }
 
-    private static String pulse(ModuleCalls calls, String module) {
-        var text = new StringBuilder();
+    private static Optional<String> await(Future<String> request, Deadline deadline)
+            throws InterruptedException {
         try {
-            // The process looks at the application first. One that is still starting refuses that.
-            int _ = calls.ask(module, Request.of("safeadmin", "refresh"), _ -> {});
-            int _ =
-                    calls.ask(
-                            module,
-                            Request.of("safeadmin", "pulse"),
-                            output -> text.append(output.text()));
+            return Optional.of(request.get(deadline.remainingNanos(), TimeUnit.NANOSECONDS));
+        } catch (TimeoutException unresponsive) {
+            return Optional.empty();
+        } catch (ExecutionException bug) {
+            throw new IllegalStateException("asking a module process", bug);
+        }
+    }
+
+    private static String pulse(ModuleCalls calls, String module) {
+        try {
+            // The process checks the application first. One that is still starting refuses that.
+            calls.text(module, "refresh");
+            return calls.text(module, "pulse").lines().skip(1).collect(Collectors.joining("\n"));
         } catch (IOException notListening) {
             return "";
         }
-        return text.toString().lines().skip(1).collect(Collectors.joining("\n"));
     }
 }

@@ -20,19 +20,8 @@ import safekit.node.local.Reporter;
 import safekit.node.store.UserSetting;
 
 /** Lets a running module take over another configuration. */
-public final class RunningModule implements Configuration.User {
-    private final Modules modules;
-    private final ModuleCalls questions;
-    private final Reporter reporter;
-    private final String name;
-
-    public RunningModule(String name, Modules modules, ModuleCalls questions, Reporter reporter) {
-        this.name = name;
-        this.modules = modules;
-        this.questions = questions;
-        this.reporter = reporter;
-    }
-
+public record RunningModule(String name, Modules modules, ModuleCalls questions, Reporter reporter)
+        implements Configuration.User {
     @Override
     public void admit(ModuleHome module, ModuleConfig next) throws IOException, CommandFailed {
         boolean keyChanges =

@@ -5,11 +5,12 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import safekit.core.ha.mirror.Command;
 import safekit.core.ha.mirror.ModuleCommand;
+import safekit.core.protocol.local.LocalMessage.Output;
 import safekit.core.protocol.local.LocalMessage.Request;
+import safekit.linux.concurrent.Poll;
 import safekit.node.order.ModuleCommandCodec;
 
 /** Stops all modules of this node. */
@@ -35,7 +36,7 @@ public record Shutdown(Supervisor supervisor) {
                     accepted.add(module);
                 }
             }
-            LockSupport.parkNanos(POLL.toNanos());
+            Poll.pause(POLL);
         }
     }
 
@@ -50,13 +51,8 @@ public record Shutdown(Supervisor supervisor) {
 
     private boolean accepts(String module, Request request, Consumer<String> warnings) {
         try {
-            return supervisor
-                            .questions()
-                            .ask(
-                                    module,
-                                    request,
-                                    output -> warnings.accept(output.text().stripTrailing()))
-                    == 0;
+            Consumer<Output> sink = output -> warnings.accept(output.text().stripTrailing());
+            return supervisor.questions().ask(module, request, sink) == 0;
         } catch (IOException notListening) {
             return false;
         }

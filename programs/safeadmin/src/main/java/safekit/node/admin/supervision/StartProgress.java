@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import safekit.linux.concurrent.Deadline;
 
 /**
  * Tells a process that starts slowly from one that hangs. A JVM that starts keeps touching new
@@ -24,7 +25,7 @@ final class StartProgress {
     private static final int MAJOR_FAULTS = 9;
 
     private final Path stat;
-    private final long begunAt = System.nanoTime();
+    private final Deadline deadline = Deadline.after(LONGEST_START);
     private long faults;
 
     StartProgress(long pid) {
@@ -33,7 +34,7 @@ final class StartProgress {
 
     /** Whether the start has made progress since this last returned true. */
     boolean advanced() {
-        if (System.nanoTime() - begunAt > LONGEST_START.toNanos()) {
+        if (deadline.hasPassed()) {
             return false;
         }
         String line;

@@ -4,9 +4,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Poll;
 import safekit.node.local.Reporter;
 
 /**
@@ -41,7 +42,7 @@ public final class Stops {
     public void awaitEnd(String module, String command, Reporter reporter)
             throws IOException, CommandFailed {
         int before = orders.getOrDefault(module, 0);
-        long begun = System.nanoTime();
+        Deadline notice = Deadline.after(SILENT);
         boolean told = false;
         while (isStopping(module)) {
             if (reporter.isAbandoned()) {
@@ -49,13 +50,13 @@ public final class Stops {
                         Problem.Code.CANCELLED, "nobody waits for this command any more");
             }
             giveWay(module, command, before);
-            if (!told && System.nanoTime() - begun > SILENT.toNanos()) {
+            if (!told && notice.hasPassed()) {
                 told = true;
                 reporter.warn(
                         "the module %1$s is still stopping: %2$s waits for it (safekit log -m %1$s)"
                                 .formatted(module, command));
             }
-            LockSupport.parkNanos(POLL.toNanos());
+            Poll.pause(POLL);
         }
     }
 

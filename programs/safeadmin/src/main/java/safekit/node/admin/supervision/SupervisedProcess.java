@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
+import safekit.linux.concurrent.Poll;
 import safekit.linux.file.DurableFile;
 import safekit.linux.process.ProcessIdentity;
 import safekit.node.home.ModuleHome;
@@ -44,7 +44,7 @@ public final class SupervisedProcess {
     /** The exit code of a process that was ended by a signal is this plus the signal's number. */
     private static final int SIGNALLED = 128;
 
-    private static final long LOOK_NANOS = 200_000_000;
+    private static final Duration POLL = Duration.ofMillis(200);
 
     private final ModuleHome module;
     private final @Nullable ProcessIdentity identity;
@@ -63,16 +63,10 @@ public final class SupervisedProcess {
     /** Whether the process said last that it will stop by itself and not start again. */
     private volatile boolean stopsByItself;
 
-    /**
-     * For how many milliseconds the process had not answered when it was killed for that; else 0.
-     */
-    private volatile long silentMillis;
+    /** Why the process was killed as hung; null if it was not. */
+    private volatile @Nullable String hang;
 
-    /** The module's heartbeat timeout when the process was killed for its silence. */
-    private volatile Duration timeout = Duration.ZERO;
-
-    /** For how many milliseconds its start had made no progress when it was killed; else 0. */
-    private volatile long stuckMillis;
+    private volatile @Nullable String advice;
 
     private final @Nullable StartProgress progress;
 
@@ -272,13 +266,18 @@ public final class SupervisedProcess {
 
     /** Notes that the process will be killed because its start has made no progress for so long. */
     void startHung(long millis) {
-        stuckMillis = millis;
+        hang = "was starting, made no progress for %d ms".formatted(millis);
     }
 
     /** Notes that the process will be killed because it has not answered for so long. */
     void hung(long millis, Duration heartbeatTimeout) {
-        timeout = heartbeatTimeout;
-        silentMillis = millis;
+        hang = "did not answer for %d ms".formatted(millis);
+        if (millis < SHORT_MILLIS) {
+            advice =
+                    ("the heartbeat timeout of %dms is too short for this machine. Write timeout=\"30s\""
+                                    + " in userconfig.xml, then run safekit config -m %s")
+                            .formatted(heartbeatTimeout.toMillis(), module.name());
+        }
     }
 
     /**
@@ -286,21 +285,15 @@ public final class SupervisedProcess {
      * because scripts look for the first one.
      */
     List<String> death(int code) {
-        boolean killedEarly = silentMillis > 0 && silentMillis < SHORT_MILLIS;
-        return killedEarly ? List.of(cause(code), tooShort()) : List.of(cause(code));
+        return advice == null ? List.of(cause(code)) : List.of(cause(code), advice);
     }
 
     private String cause(int code) {
         if (drilled) {
             return "the process of the module was killed by a failover drill";
         }
-        if (stuckMillis > 0) {
-            return "the process of the module was starting, made no progress for %d ms and was killed"
-                    .formatted(stuckMillis);
-        }
-        if (silentMillis > 0) {
-            return "the process of the module did not answer for %d ms and was killed"
-                    .formatted(silentMillis);
+        if (hang != null) {
+            return "the process of the module " + hang + " and was killed";
         }
         if (forced || code == BY_FORCE) {
             return "the process of the module was ended by force, as ordered";
@@ -311,12 +304,6 @@ public final class SupervisedProcess {
         return code > SIGNALLED
                 ? "the process of the module was killed by signal " + (code - SIGNALLED)
                 : "the process of the module ended by itself with exit code " + code;
-    }
-
-    private String tooShort() {
-        return ("the heartbeat timeout of %dms is too short for this machine. Write timeout=\"30s\""
-                        + " in userconfig.xml, then run safekit config -m %s")
-                .formatted(timeout.toMillis(), module.name());
     }
 
     /**
@@ -340,7 +327,7 @@ public final class SupervisedProcess {
             } catch (IOException e) {
                 LOG.log(System.Logger.Level.WARNING, "{0}: {1}", module.name(), e);
             }
-            LockSupport.parkNanos(LOOK_NANOS);
+            Poll.pause(POLL);
         }
     }
 

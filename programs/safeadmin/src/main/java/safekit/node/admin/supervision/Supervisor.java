@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Executors;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.core.ha.mirror.ModuleCommand;
+import safekit.linux.concurrent.Threads;
 import safekit.node.admin.install.Configuration;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.proxy.Cleaner;
@@ -50,9 +51,8 @@ public final class Supervisor implements AutoCloseable {
     private final Map<String, SupervisedProcess> running = new TreeMap<>();
     private final RestartPauses pauses = new RestartPauses();
     private final StartConditions conditions = new StartConditions();
-    private final ScheduledExecutorService later =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().name("restart").daemon().factory());
+    private final ScheduledExecutorService later = Threads.scheduler("restart");
+    private final Map<String, LifeCheck> lifeChecks = new ConcurrentHashMap<>();
     private final Set<String> reserved = new HashSet<>();
 
     /** Modules whose dead process is being cleaned up after. They count as running. */
@@ -72,7 +72,7 @@ public final class Supervisor implements AutoCloseable {
             Supplier<String> nodeName) {
         this.home = home;
         this.modules = modules;
-        this.settings = new ModuleSettings(modules, new MembershipPublisher(), new LifeChecks());
+        this.settings = new ModuleSettings(modules, new MembershipPublisher());
         this.questions = new ModuleCalls(home, this::runs);
         this.launcher = launcher;
         this.proxies = proxies;
@@ -142,11 +142,7 @@ public final class Supervisor implements AutoCloseable {
     /** The modules that run or restart and that nobody has ordered to stop. */
     public synchronized List<String> wanted() {
         return running().stream()
-                .filter(
-                        name -> {
-                            SupervisedProcess process = running.get(name);
-                            return process == null || !process.isUnwanted();
-                        })
+                .filter(name -> !running.containsKey(name) || !running.get(name).isUnwanted())
                 .toList();
     }
 
@@ -329,47 +325,27 @@ public final class Supervisor implements AutoCloseable {
         }
     }
 
+    /** Applies the heartbeat timeout of a running module's new configuration. */
+    public void updateHangTimeout(String name) throws IOException {
+        LifeCheck check = lifeChecks.get(name);
+        if (check != null) {
+            check.reconfigure(settings.patience(name));
+        }
+    }
+
     private void watch(String name, SupervisedProcess process) throws IOException {
-        var watcher =
-                new LifeCheck.Watcher() {
-                    @Override
-                    public void lives(boolean stops) {
-                        process.saysThatItStops(stops);
-                    }
-
-                    @Override
-                    public void isSilent(long millis, Duration timeout) {
-                        process.hung(millis, timeout);
-                        kill(name, process);
-                    }
-
-                    @Override
-                    public boolean isAdopted() {
-                        return process.isAdopted();
-                    }
-
-                    @Override
-                    public boolean startAdvanced() {
-                        return process.startAdvanced();
-                    }
-
-                    @Override
-                    public void startHangs(long millis) {
-                        process.startHung(millis);
-                        kill(name, process);
-                    }
-                };
-        LifeCheck check = settings.lifeChecks().begin(home.module(name), settings, watcher);
+        var check = new LifeCheck(home.module(name), settings, process, () -> kill(name, process));
+        lifeChecks.put(name, check);
+        check.start();
         running.put(name, process);
-        Thread.ofPlatform()
-                .name("end of " + name)
-                .daemon()
-                .start(
-                        () -> {
-                            int code = process.awaitEnd();
-                            settings.lifeChecks().end(name, check);
-                            endedAsync(name, process, code);
-                        });
+        Threads.start(
+                "end of " + name,
+                () -> {
+                    int code = process.awaitEnd();
+                    check.close();
+                    lifeChecks.remove(name, check);
+                    endedAsync(name, process, code);
+                });
     }
 
     /**

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -77,16 +78,7 @@ record Collector(Home home, Path scratch) {
             call.warn("Warning: the messages are always in English");
         }
         boolean verbose = call.has(MonitoringOperations.ALL_LEVELS);
-        List<LogEntry> entries =
-                Deadline.after(TO_WRITE)
-                        .run(
-                                () ->
-                                        Files.notExists(module.log())
-                                                ? List.of()
-                                                : ModuleLog.last(
-                                                        DatabaseCopy.of(module.log(), scratch),
-                                                        Integer.MAX_VALUE,
-                                                        verbose));
+        List<LogEntry> entries = Deadline.after(TO_WRITE).run(() -> readLog(module.log(), verbose));
         ExportedFile.Content lines =
                 out -> {
                     for (LogEntry entry : entries) {
@@ -94,6 +86,12 @@ record Collector(Home home, Path scratch) {
                     }
                 };
         return new SavedFiles(target.toString(), write(target, call, lines), List.of());
+    }
+
+    private List<LogEntry> readLog(Path log, boolean verbose) throws IOException, SQLException {
+        return Files.notExists(log)
+                ? List.of()
+                : ModuleLog.last(DatabaseCopy.of(log, scratch), Integer.MAX_VALUE, verbose);
     }
 
     private SavedFiles saveSnapshot(Call call) throws IOException, CommandFailed {
@@ -105,9 +103,7 @@ record Collector(Home home, Path scratch) {
 
     private void download(Call call, Consumer<ArchivePiece> pieces)
             throws IOException, CommandFailed {
-        Snapshot.Result snapshot = snapshot(call, false);
-        snapshot.warnings().forEach(each -> call.warn("Warning: " + each));
-        send(snapshot.zip(), pieces);
+        send(snapshot(call, false), call, pieces);
     }
 
     private Snapshot.Result snapshot(Call call, boolean keepDump)
@@ -118,13 +114,13 @@ record Collector(Home home, Path scratch) {
 
     private void nodeSnapshot(Call call, Consumer<ArchivePiece> pieces)
             throws IOException, CommandFailed {
-        Snapshot.Result part =
-                NodeSnapshot.collect(module(call), scratch, call.has(SupportOperations.KEEP_DUMP));
-        part.warnings().forEach(each -> call.warn("Warning: " + each));
-        send(part.zip(), pieces);
+        boolean keepDump = call.has(SupportOperations.KEEP_DUMP);
+        send(Snapshot.ofThisNode(module(call), scratch, keepDump), call, pieces);
     }
 
-    private static void send(byte[] zip, Consumer<ArchivePiece> pieces) {
+    private static void send(Snapshot.Result snapshot, Call call, Consumer<ArchivePiece> pieces) {
+        snapshot.warnings().forEach(each -> call.warn("Warning: " + each));
+        byte[] zip = snapshot.zip();
         for (int at = 0; at < zip.length; at += PIECE_BYTES) {
             int end = Math.min(zip.length, at + PIECE_BYTES);
             pieces.accept(new ArchivePiece(zip.length, Arrays.copyOfRange(zip, at, end)));

@@ -63,15 +63,8 @@ record DatabaseExports(ModuleHome module, Path scratch, DumpFiles files) {
                 files.prepare(() -> ModuleLog.last(copy.await(), MAX_ROWS, true));
         files.start("why.txt", () -> why(copy.await()));
         files.start(
-                "log.txt",
-                () ->
-                        addText(
-                                "log.txt",
-                                ModuleLog.last(copy.await(), MAX_ROWS, false),
-                                DatabaseExports::line));
-        files.start(
-                "logverbose.txt",
-                () -> addText("logverbose.txt", verbose.await(), DatabaseExports::line));
+                "log.txt", () -> addLog("log.txt", ModuleLog.last(copy.await(), MAX_ROWS, false)));
+        files.start("logverbose.txt", () -> addLog("logverbose.txt", verbose.await()));
         String table = "csv/logverbose.csv";
         String header = "id,time,level,origin,key,cause,text";
         files.start(table, () -> addTable(table, header, verbose.await(), DatabaseExports::row));
@@ -141,6 +134,10 @@ record DatabaseExports(ModuleHome module, Path scratch, DumpFiles files) {
 
     private static List<?> row(Assignment each) {
         return List.of(Dates.instant(each.dateMicros()), each.name(), each.value(), each.by());
+    }
+
+    private void addLog(String name, List<LogEntry> entries) {
+        addText(name, entries, DatabaseExports::line);
     }
 
     private <T> void addText(String name, List<T> rows, Function<T, String> line) {

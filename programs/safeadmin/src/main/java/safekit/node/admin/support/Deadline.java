@@ -8,17 +8,17 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
+import safekit.linux.concurrent.Threads;
 
 /**
  * A time limit for tasks that may hang in the kernel. Each task has a thread, which is abandoned
  * when the time is up.
  */
-record Deadline(Duration limit, long endNanos) {
+record Deadline(Duration limit, safekit.linux.concurrent.Deadline end) {
     /** A task that was started. */
     interface Pending<T> {
         /** Any failure of the task, and the end of the time, become a readable problem. */
@@ -26,7 +26,7 @@ record Deadline(Duration limit, long endNanos) {
     }
 
     static Deadline after(Duration limit) {
-        return new Deadline(limit, System.nanoTime() + limit.toNanos());
+        return new Deadline(limit, safekit.linux.concurrent.Deadline.after(limit));
     }
 
     <T> T run(Callable<T> work) throws CommandFailed {
@@ -34,11 +34,10 @@ record Deadline(Duration limit, long endNanos) {
     }
 
     <T> Pending<T> start(Callable<T> work) {
-        var task = new FutureTask<>(work);
-        Thread.ofPlatform().daemon().start(task);
+        var task = Threads.call("collector task", work);
         return () -> {
             try {
-                return task.get(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+                return task.get(end.remainingNanos(), TimeUnit.NANOSECONDS);
             } catch (TimeoutException _) {
                 throw new CommandFailed(
                         Code.TIMEOUT, "no answer within %d s".formatted(limit.toSeconds()));

@@ -2,7 +2,6 @@ package safekit.node.admin.support;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -12,7 +11,6 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import safekit.api.CommandFailed;
 import safekit.linux.file.FileTree;
+import safekit.node.admin.install.OptionalFiles;
 import safekit.node.home.ModuleHome;
 
 /** The dumps of a module in {@code SAFEVAR/snapshot/modules/AM}. */
@@ -119,13 +118,7 @@ record DumpStore(ModuleHome module) {
     }
 
     private List<Path> entries(String glob) throws IOException {
-        var found = new ArrayList<Path>();
-        if (Files.isDirectory(directory())) {
-            try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory(), glob)) {
-                entries.forEach(found::add);
-            }
-        }
-        return found;
+        return OptionalFiles.list(directory(), glob);
     }
 
     /** The files of a dump, without those that somebody has added to it or deleted. */

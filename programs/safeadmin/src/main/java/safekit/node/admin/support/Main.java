@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import safekit.core.protocol.local.LocalMessage;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.file.FileTree;
 import safekit.node.admin.operation.Dispatcher;
 import safekit.node.admin.operation.Handlers;
@@ -36,8 +37,8 @@ public final class Main {
                 Files.isWritable(MEMORY)
                         ? Files.createTempDirectory(MEMORY, SCRATCH)
                         : Files.createTempDirectory(SCRATCH);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(scratch)));
-        Thread.ofPlatform().name("parent").daemon().start(() -> exitWith(parent));
+        Runtime.getRuntime().addShutdownHook(Threads.unstarted("cleanup", () -> delete(scratch)));
+        Threads.start("parent", () -> exitWith(parent));
         SqliteLibrary.prepare(scratch.resolve("native"));
         var handlers = new Handlers();
         new Collector(home, scratch).register(handlers);

@@ -16,6 +16,7 @@ import safekit.api.Problem.Code;
 import safekit.api.catalog.SupportOperations;
 import safekit.node.admin.install.Modules;
 import safekit.node.home.Home;
+import safekit.node.home.ModuleHome;
 import safekit.node.local.MessageChannel;
 
 /** Collects the parts of all nodes at the same time, and packs them into one zip file. */
@@ -23,7 +24,9 @@ final class Snapshot {
     /** Leaves time to pack and write the file within 30 seconds. */
     private static final Duration TO_COLLECT = Duration.ofSeconds(24);
 
-    private static final Duration TO_READ_CLUSTER = Duration.ofSeconds(10);
+    private static final Duration TO_READ = Duration.ofSeconds(10);
+    private static final Duration TO_SAVE = Duration.ofSeconds(3);
+    private static final int EARLIER_DUMPS = 2;
     private static final long MAX_BYTES = 128 << 20;
 
     private final Home home;
@@ -96,7 +99,7 @@ final class Snapshot {
 
     private Nodes nodes() throws IOException {
         try {
-            return Deadline.after(TO_READ_CLUSTER).run(() -> Nodes.load(home));
+            return Deadline.after(TO_READ).run(() -> Nodes.load(home));
         } catch (CommandFailed failed) {
             warnings.add("the other nodes are unknown: " + failed.sentence());
             Nodes alone = Nodes.alone(home);
@@ -107,7 +110,7 @@ final class Snapshot {
 
     private Result part(Nodes nodes, String node) throws IOException, CommandFailed {
         if (node.equals(nodes.own())) {
-            return NodeSnapshot.collect(new Modules(home).required(module), scratch, keepDump);
+            return ofThisNode(new Modules(home).required(module), scratch, keepDump);
         }
         Arguments<?> request =
                 SupportOperations.NODE_SNAPSHOT
@@ -137,5 +140,54 @@ final class Snapshot {
                     .advise("take another one with --node");
         }
         return part;
+    }
+
+    /**
+     * This node's part: a new dump, the dumps before it and the last configurations.
+     *
+     * @param keepDump whether to save the new dump on this node too
+     */
+    static Result ofThisNode(ModuleHome module, Path scratch, boolean keepDump) throws IOException {
+        var store = new DumpStore(module);
+        Deadline.Pending<Earlier> reading =
+                Deadline.after(TO_READ).start(() -> Earlier.read(store));
+        Dump.Started started = Dump.start(module, scratch);
+        Configurations configurations = started.configurations();
+        configurations.omitted().forEach(started.files()::omit);
+        Earlier earlier;
+        try {
+            earlier = reading.await();
+        } catch (CommandFailed failed) {
+            started.files().fail("the earlier dumps", failed.sentence());
+            earlier = new Earlier(new Archive(), DumpStore.name(List.of()));
+        }
+        DumpFiles.Result dump = started.files().finish();
+        var warnings = new ArrayList<>(dump.warnings());
+        String name = earlier.nextName();
+        if (keepDump) {
+            try {
+                name = store.save(dump.files(), TO_SAVE).getFileName().toString();
+            } catch (CommandFailed failed) {
+                warnings.add(failed.sentence() + "; the snapshot contains it nevertheless");
+            }
+        }
+        Archive archive = earlier.archive();
+        archive.addAll(name + "/", dump.files());
+        for (Map.Entry<String, String> each : configurations.files().entrySet()) {
+            archive.add(each.getKey(), each.getValue());
+        }
+        return new Result(archive.finish(), warnings);
+    }
+
+    /** The earlier dumps, which are packed while the new one is collected. */
+    private record Earlier(Archive archive, String nextName) {
+        static Earlier read(DumpStore store) throws IOException {
+            var archive = new Archive();
+            List<Path> dumps = store.list();
+            for (Path dump : dumps.stream().limit(EARLIER_DUMPS).toList()) {
+                archive.addAll(dump.getFileName() + "/", DumpStore.read(dump));
+            }
+            return new Earlier(archive, DumpStore.name(dumps));
+        }
     }
 }

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import safekit.api.Caller;
 import safekit.api.CommandFailed;
@@ -21,6 +20,7 @@ import safekit.api.config.ArchivePiece;
 import safekit.api.support.SavedFiles;
 import safekit.core.protocol.local.LocalMessage;
 import safekit.core.protocol.local.LocalMessage.Request;
+import safekit.linux.concurrent.Poll;
 import safekit.linux.process.OomProtection;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
@@ -71,7 +71,7 @@ public final class SupportHandlers {
     private <R extends Record> void delegate(Call call, Class<R> type, Consumer<R> results)
             throws IOException, CommandFailed {
         Process process = start();
-        var errors = new ArrayList<String>();
+        var errors = new StringBuilder();
         var line = new ByteArrayOutputStream();
         try (InputStream diagnostics = process.getErrorStream();
                 var pipes =
@@ -91,17 +91,13 @@ public final class SupportHandlers {
                 } else if (output.text().startsWith("Warning: ")) {
                     call.warn(output.text().stripTrailing());
                 } else {
-                    errors.add(output.text());
+                    errors.append(output.text());
                 }
             }
             if (!(next instanceof LocalMessage.Exit exit) || exit.code() != 0) {
-                errors.add(new String(diagnostics.readNBytes(diagnostics.available()), UTF_8));
+                errors.append(new String(diagnostics.readNBytes(diagnostics.available()), UTF_8));
                 throw new CommandFailed(Problem.Code.FAILED, "the collector has failed")
-                        .because(
-                                String.join("", errors)
-                                        .lines()
-                                        .findFirst()
-                                        .orElse("it was killed"));
+                        .because(errors.toString().lines().findFirst().orElse("it was killed"));
             }
         }
     }
@@ -139,18 +135,18 @@ public final class SupportHandlers {
      * Polls, because the pipe of a process that hangs in the kernel stays open even after a kill.
      */
     private static void awaitOutput(Process process, Call call) throws IOException {
-        long deadline = System.nanoTime() + MAX_SILENCE.toNanos();
-        while (process.getInputStream().available() == 0 && process.isAlive()) {
-            if (call.isCancelled()) {
-                throw new IOException("the request was cancelled");
-            }
-            if (System.nanoTime() - deadline > 0) {
-                process.toHandle().destroyForcibly();
-                throw new IOException(
-                        "the collector has not answered for %d s"
-                                .formatted(MAX_SILENCE.toSeconds()));
-            }
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        if (!Poll.until(MAX_SILENCE, POLL_INTERVAL, () -> isReadable(process, call))) {
+            process.toHandle().destroyForcibly();
+            throw new IOException(
+                    "the collector has not answered for %d s".formatted(MAX_SILENCE.toSeconds()));
         }
+    }
+
+    private static boolean isReadable(Process process, Call call) throws IOException {
+        boolean readable = process.getInputStream().available() > 0 || !process.isAlive();
+        if (!readable && call.isCancelled()) {
+            throw new IOException("the request was cancelled");
+        }
+        return readable;
     }
 }

@@ -1,8 +1,8 @@
 package safekit.node.admin.support;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static safekit.linux.concurrent.Deadline.UNLIMITED;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.DirectoryStream;
@@ -14,6 +14,7 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import safekit.linux.process.ProcessIdentity;
+import safekit.linux.process.Program;
 import safekit.node.cluster.OwnNode;
 import safekit.node.home.ModuleHome;
 import safekit.node.home.ProductVersion;
@@ -127,24 +128,18 @@ record SystemReports(ModuleHome module, DumpFiles files) {
     }
 
     private void run(String name, String commandLine) {
-        List<String> command = List.of(commandLine.split(" ", -1));
-        var builder =
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectInput(new File("/dev/null"));
+        Program program =
+                Program.of(commandLine.split(" ", -1))
+                        .mergeErrors()
+                        .maxOutputBytes(DumpFiles.MAX_FILE_BYTES / 2);
         files.start(
                 name,
                 () -> {
-                    Process process;
                     try {
-                        process = builder.start();
+                        files.add(
+                                name, "$ " + commandLine + "\n" + program.run(UNLIMITED).output());
                     } catch (IOException e) {
                         files.omit(name, String.valueOf(e.getMessage()));
-                        return;
-                    }
-                    try (InputStream out = process.getInputStream()) {
-                        byte[] output = out.readNBytes(DumpFiles.MAX_FILE_BYTES / 2);
-                        files.add(name, "$ " + commandLine + "\n" + new String(output, UTF_8));
                     }
                 });
     }

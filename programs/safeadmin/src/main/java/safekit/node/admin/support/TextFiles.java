@@ -4,16 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.Parsed;
 import safekit.core.config.xml.XmlBytes;
+import safekit.node.admin.install.OptionalFiles;
 
 /** Reads files as text. It follows no symbolic link, which could lead to a key or a mount. */
 final class TextFiles {
@@ -21,15 +19,9 @@ final class TextFiles {
 
     /** The regular files of a directory that match, sorted; none if there is no such directory. */
     static List<Path> list(Path directory, String glob) throws IOException {
-        var files = new ArrayList<Path>();
-        if (Files.isDirectory(directory)) {
-            try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, glob)) {
-                entries.forEach(files::add);
-            }
-        }
-        files.removeIf(file -> !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS));
-        Collections.sort(files);
-        return files;
+        return OptionalFiles.list(directory, glob).stream()
+                .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
+                .toList();
     }
 
     /** The last lines of a file that fit into the limit. */

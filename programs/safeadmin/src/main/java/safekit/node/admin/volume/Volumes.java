@@ -2,9 +2,11 @@ package safekit.node.admin.volume;
 
 import static java.lang.System.Logger.Level.DEBUG;
 import static java.lang.System.Logger.Level.WARNING;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,11 +19,13 @@ import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.replication.volume.Fstab;
 import safekit.core.replication.volume.WrongVolume;
 import safekit.core.replication.volume.WrongVolume.Mark;
+import safekit.linux.file.DurableFile;
 import safekit.linux.file.LowerTree;
 import safekit.linux.fuse.FuseMount;
 import safekit.linux.mount.Mount;
 import safekit.linux.mount.MountTable;
 import safekit.linux.mount.WriteProtection;
+import safekit.node.admin.install.OptionalFiles;
 import safekit.node.home.ModuleHome;
 import safekit.node.store.GenerationFile;
 import safekit.replication.DirectoryMark;
@@ -30,15 +34,16 @@ import safekit.replication.DirectoryMark;
 public final class Volumes {
     private static final System.Logger LOG = System.getLogger(Volumes.class.getName());
     private static final Path FSTAB = Path.of("/etc/fstab");
+    private static final String WORD = "(?:[\\w.*+-]|%\\p{XDigit}{2})++";
 
     private final ModuleHome module;
-    private final Map<String, VolumeRecord.Entry> stored;
-    private final Map<String, VolumeRecord.Entry> current = new TreeMap<>();
+    private final Map<String, Entry> stored;
+    private final Map<String, Entry> current = new TreeMap<>();
     private final List<WrongVolume> wrong = new ArrayList<>();
 
     private Volumes(ModuleHome module) throws IOException {
         this.module = module;
-        stored = VolumeRecord.read(module);
+        stored = read(module);
     }
 
     /** Looks at each replicated directory. Changes nothing. */
@@ -53,7 +58,7 @@ public final class Volumes {
     private void inspect(String directory) throws IOException {
         long anchor = anchor();
         Mark mark = mark(Path.of(directory), anchor);
-        VolumeRecord.Entry last = stored.get(directory);
+        Entry last = stored.get(directory);
         boolean configured = last == null ? !stored.isEmpty() : last.configuredAt() == anchor;
         boolean exempt = configured && mark != Mark.MATCHES;
         // Read after the mark, because opening the directory may have triggered an automount.
@@ -63,10 +68,10 @@ public final class Volumes {
                         exempt ? Mark.UNKNOWN : mark,
                         last == null ? "/" : last.mountPoint(),
                         mounted,
-                        fstab())
+                        Fstab.parse(OptionalFiles.text(FSTAB)))
                 .ifPresent(wrong::add);
         String point = WrongVolume.mountPoint(directory, mounted);
-        current.put(directory, new VolumeRecord.Entry(point, exempt ? anchor : 0));
+        current.put(directory, new Entry(point, exempt ? anchor : 0));
     }
 
     /** The directories that do not hold the module's data. */
@@ -86,7 +91,7 @@ public final class Volumes {
     public void accept() {
         try {
             if (!current.equals(stored)) {
-                VolumeRecord.write(module, current);
+                write(module, current);
             }
         } catch (IOException e) {
             LOG.log(WARNING, "{0}: the mount points are not stored: {1}", module.name(), e);
@@ -128,10 +133,40 @@ public final class Volumes {
         }
     }
 
-    private static Fstab fstab() throws IOException {
-        return Fstab.parse(
-                Files.exists(FSTAB)
-                        ? new String(Files.readAllBytes(FSTAB), StandardCharsets.UTF_8)
-                        : "");
+    /**
+     * A line of the file {@code volumes}: where a directory was when it was last accepted.
+     *
+     * @param configuredAt the module's anchor when {@code safekit config} put this directory in the
+     *     place of others, else 0. The directory cannot carry that anchor, only a later one
+     */
+    private record Entry(String mountPoint, long configuredAt) {}
+
+    /** The entries by directory. Empty for a module that an older version has stored. */
+    private static Map<String, Entry> read(ModuleHome module) throws IOException {
+        var entries = new TreeMap<String, Entry>();
+        for (String line : OptionalFiles.text(file(module)).split("\n", -1)) {
+            if (line.matches(WORD + " " + WORD + " \\p{XDigit}{1,16}")) {
+                String[] words = line.split(" ", -1);
+                long anchor = Long.parseUnsignedLong(words[2], 16);
+                entries.put(
+                        URLDecoder.decode(words[0], UTF_8),
+                        new Entry(URLDecoder.decode(words[1], UTF_8), anchor));
+            }
+        }
+        return entries;
+    }
+
+    private static void write(ModuleHome module, Map<String, Entry> entries) throws IOException {
+        var text = new StringBuilder();
+        for (var entry : entries.entrySet()) {
+            String directory = URLEncoder.encode(entry.getKey(), UTF_8);
+            String point = URLEncoder.encode(entry.getValue().mountPoint(), UTF_8);
+            text.append("%s %s %x\n".formatted(directory, point, entry.getValue().configuredAt()));
+        }
+        DurableFile.write(file(module), text.toString());
+    }
+
+    private static Path file(ModuleHome module) {
+        return module.userVar().resolve("volumes");
     }
 }

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.ModuleConfig;
@@ -25,6 +24,7 @@ import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Text;
 import safekit.core.ha.protection.WatchdogTimer;
 import safekit.core.ha.protection.WatchdogTimer.Action;
+import safekit.linux.concurrent.PeriodicTask;
 import safekit.node.admin.install.Modules;
 import safekit.node.home.Home;
 import safekit.node.problem.ProblemBoard;
@@ -44,6 +44,7 @@ public final class Watchdogs implements AutoCloseable {
     private final Modules modules;
     private final Supplier<List<String>> started;
     private final ProblemBoard board;
+    private final PeriodicTask task = new PeriodicTask("watchdog", INTERVAL, this::run);
 
     // Only the watchdog thread uses these.
     private final Map<String, Watched> watched = new HashMap<>();
@@ -67,19 +68,16 @@ public final class Watchdogs implements AutoCloseable {
 
     /** Call this once the processes of an earlier safeadmin have been adopted. */
     public void start() {
-        Thread.ofPlatform().daemon().name("watchdog").start(this::run);
+        task.start();
     }
 
     private void run() {
-        while (!closed) {
-            try {
-                check();
-            } catch (IOException | RuntimeException e) {
-                // An error says nothing about the application, so it must not reset the node.
-                Map<String, Problem> _ = drive(Map.of());
-                report(List.of(ProblemCode.WATCHDOG_OFF.here().with("error", e)));
-            }
-            LockSupport.parkNanos(INTERVAL.toNanos());
+        try {
+            check();
+        } catch (IOException | RuntimeException e) {
+            // An error says nothing about the application, so it must not reset the node.
+            Map<String, Problem> _ = drive(Map.of());
+            report(List.of(ProblemCode.WATCHDOG_OFF.here().with("error", e)));
         }
     }
 
@@ -131,12 +129,8 @@ public final class Watchdogs implements AutoCloseable {
                 device.apply(entry.getValue());
                 Text advice = device.shortTimeout();
                 if (advice != null) {
-                    failures.put(
-                            path,
-                            ProblemCode.WATCHDOG_TIMEOUT_SHORT
-                                    .here()
-                                    .about(path)
-                                    .with("advice", advice));
+                    Problem tooShort = ProblemCode.WATCHDOG_TIMEOUT_SHORT.here().about(path);
+                    failures.put(path, tooShort.with("advice", advice));
                 }
             } catch (IOException e) {
                 failures.put(path, unusable(path, String.valueOf(e.getMessage())));
@@ -172,6 +166,7 @@ public final class Watchdogs implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        task.close();
         Map<String, Problem> _ = drive(Map.of());
     }
 

@@ -61,25 +61,26 @@ class LogQueriesTest {
                 module().userVar().resolve(FILE),
                 "GENERATED ROOT PASSWORD: x9!Lq\nlogin with hunter22 failed\n");
 
-        assertThat(ScriptLogs.read(module(), 2).text())
+        assertThat(HistoryHandlers.script(module(), 2).text())
                 .isEqualTo("GENERATED ROOT PASSWORD: ********\nlogin with ******** failed\n");
     }
 
     @Test
     void only_the_line_of_a_script_leads_to_the_end_of_its_output()
             throws IOException, CommandFailed {
-        assertThatThrownBy(() -> ScriptLogs.read(module(), 2))
+        assertThatThrownBy(() -> HistoryHandlers.script(module(), 2))
                 .hasMessageContaining("does not exist");
         Files.writeString(
-                module().userVar().resolve(FILE), "x".repeat(ScriptLogs.MAX_BYTES) + "end");
+                module().userVar().resolve(FILE),
+                "x".repeat(HistoryHandlers.MAX_SCRIPT_BYTES) + "end");
 
-        ScriptLog output = ScriptLogs.read(module(), 2);
+        ScriptLog output = HistoryHandlers.script(module(), 2);
 
         assertThat(output.truncated()).isTrue();
-        assertThat(output.text()).hasSize(ScriptLogs.MAX_BYTES).endsWith("xend");
-        assertThatThrownBy(() -> ScriptLogs.read(module(), 4))
+        assertThat(output.text()).hasSize(HistoryHandlers.MAX_SCRIPT_BYTES).endsWith("xend");
+        assertThatThrownBy(() -> HistoryHandlers.script(module(), 4))
                 .hasMessageContaining("no script output");
-        assertThatThrownBy(() -> ScriptLogs.read(module(), 99))
+        assertThatThrownBy(() -> HistoryHandlers.script(module(), 99))
                 .hasMessageContaining("no script output");
     }
 

@@ -1,0 +1,30 @@
+package safekit.node.admin.install;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.StreamSupport;
+
+/** Reads files and directories that need not exist. A missing one counts as empty. */
+public final class OptionalFiles {
+    private OptionalFiles() {}
+
+    /** The entries of a directory whose names match, sorted. */
+    public static List<Path> list(Path directory, String glob) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, glob)) {
+            return StreamSupport.stream(entries.spliterator(), false).sorted().toList();
+        }
+    }
+
+    /** The text of a regular file. Bytes that are not UTF-8 are replaced. */
+    public static String text(Path file) throws IOException {
+        return Files.isRegularFile(file) ? new String(Files.readAllBytes(file), UTF_8) : "";
+    }
+}
