@@ -100,7 +100,7 @@ public record ConfigVersions(Home home, Modules modules) {
     }
 
     /** Whether only other nodes know what became of an offer. */
-    boolean isDoubtful(String module) throws IOException {
+    boolean isInDoubt(String module) throws IOException {
         Offer offer = offer(module);
         return offer != null && offer.number() != 0;
     }
@@ -230,7 +230,7 @@ public record ConfigVersions(Home home, Modules modules) {
     public void decidedHere(String module, long greatest) throws IOException {
         Map<String, String> values = read(module, VERSION);
         long number = Math.max(number(values), greatest);
-        if (number != 0 && (!isThere(module) || greatest > number(values))) {
+        if (number != 0 && (!isAvailable(module) || greatest > number(values))) {
             write(module, VERSION, Map.of("number", Long.toString(number)));
             retain(module, "-");
         }
@@ -248,7 +248,7 @@ public record ConfigVersions(Home home, Modules modules) {
      * Whether other nodes can get the module's version from here. When the administrator of this
      * node has gone back to another configuration since, nobody else gets it.
      */
-    private boolean isThere(String module) throws IOException {
+    private boolean isAvailable(String module) throws IOException {
         Map<String, String> values = read(module, VERSION);
         ModuleHome here = home.module(module);
         String signature = values.getOrDefault("signature", "");
@@ -263,7 +263,7 @@ public record ConfigVersions(Home home, Modules modules) {
         var numbers = new TreeMap<String, Long>();
         for (String module : modules.installed().keySet()) {
             try {
-                if (isThere(module)) {
+                if (isAvailable(module)) {
                     numbers.put(module, number(read(module, VERSION)));
                 }
             } catch (IOException damaged) {
@@ -278,7 +278,7 @@ public record ConfigVersions(Home home, Modules modules) {
         Map<String, String> values = read(module, VERSION);
         long number = number(values);
         ModuleHome here = home.module(module);
-        if (!isThere(module)) {
+        if (!isAvailable(module)) {
             return null;
         }
         String text = Delivery.encodedKey(key(module, number));

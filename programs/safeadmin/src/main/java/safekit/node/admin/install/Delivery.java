@@ -183,7 +183,7 @@ public record Delivery(Modules modules, ModuleHome module) {
         for (Path file : OptionalFiles.list(home.safe().resolve("modules"), ".*" + FORMER)) {
             String name = file.getFileName().toString();
             String module = name.substring(1, name.length() - FORMER.length());
-            if (!versions.isDoubtful(module)) {
+            if (!versions.isInDoubt(module)) {
                 new Delivery(modules, home.module(module)).settle();
                 versions.drop(module);
             }

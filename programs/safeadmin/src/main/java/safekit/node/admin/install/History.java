@@ -172,11 +172,11 @@ public final class History {
         try {
             String former = date == null ? "active" : date.strip();
             if (date == null) {
-                written(module.active(), work.resolve(former));
+                copyUserFiles(module.active(), work.resolve(former));
             } else {
                 ModuleArchive.unpack(file(module, date), work.resolve(former));
             }
-            written(module.current(), work.resolve("edited"));
+            copyUserFiles(module.current(), work.resolve("edited"));
             Program.Result diff =
                     Program.of("diff", "-ruN", former, "edited")
                             .directory(work)
@@ -194,7 +194,7 @@ public final class History {
     }
 
     /** Copies what a person has written: no keys, and nothing that {@code config} makes. */
-    private static void written(Path from, Path to) throws IOException {
+    private static void copyUserFiles(Path from, Path to) throws IOException {
         Files.createDirectories(to);
         for (Path file : ConfigSignature.files(from)) {
             Path target = to.resolve(from.relativize(file));

@@ -68,7 +68,7 @@ final class ModuleArchive {
         FileTree.createPrivateDirectory(directory);
         var recorded = new TreeMap<Path, Access>(Comparator.reverseOrder());
         try (ZipFile zip = open(archive)) {
-            long room = LARGEST;
+            long remaining = LARGEST;
             for (Map.Entry<Path, ZipEntry> each : entries(zip, archive).entrySet()) {
                 Path target = directory.resolve(each.getKey());
                 ZipEntry entry = each.getValue();
@@ -77,7 +77,7 @@ final class ModuleArchive {
                 } else {
                     Files.createDirectories(FileTree.parent(target));
                     try (OutputStream out = Files.newOutputStream(target)) {
-                        room -= copy(zip, entry, out, room);
+                        remaining -= copy(zip, entry, out, remaining);
                     }
                 }
                 Access access = ArchiveEntries.access(entry);
@@ -117,9 +117,9 @@ final class ModuleArchive {
     /** Fails if an upload unpacks to more than 64 MiB. The sizes that it declares may be wrong. */
     static void checkUpload(Path archive) throws IOException, CommandFailed {
         try (ZipFile zip = open(archive)) {
-            long room = LARGEST_UPLOAD;
+            long remaining = LARGEST_UPLOAD;
             for (ZipEntry entry : entries(zip, archive).values()) {
-                room -= copy(zip, entry, OutputStream.nullOutputStream(), room);
+                remaining -= copy(zip, entry, OutputStream.nullOutputStream(), remaining);
             }
         }
     }

@@ -59,7 +59,7 @@ public final class Requirements {
         User user = config.user();
         for (Family family : Family.START_ORDER) {
             boolean runs = config.mode() == Mode.MIRROR || family == Family.both;
-            Path script = user == null || !runs ? null : idle(scripts, family.start());
+            Path script = user == null || !runs ? null : notExecutable(scripts, family.start());
             if (user != null && script != null) {
                 findings.warning(
                         user.source().at(),
@@ -71,7 +71,7 @@ public final class Requirements {
         return findings.inReadingOrder();
     }
 
-    private static @Nullable Path idle(Path scripts, String name) {
+    private static @Nullable Path notExecutable(Path scripts, String name) {
         if (Scripts.find(scripts, name) != null) {
             return null;
         }

@@ -91,16 +91,16 @@ public record CommandRuns(Modules modules, ModuleStates states, MaintenanceKeepe
             return List.of();
         }
         keeper.blockServices(module, run);
-        var fenced = new ArrayList<Path>();
+        var writeProtected = new ArrayList<Path>();
         for (Path directory : FreedDirectories.of(config)) {
             if (WriteProtection.raised(directory)) {
-                fenced.add(directory);
+                writeProtected.add(directory);
                 reporter.warn(
                         "%s: %s. Changes in %s will be discarded."
                                 .formatted(name, state, directory));
             }
         }
-        return fenced;
+        return writeProtected;
     }
 
     /**

@@ -98,13 +98,13 @@ public final class Leftovers {
         }
     }
 
-    private interface Act {
+    private interface Step {
         void run() throws IOException;
     }
 
-    private static void attempt(List<String> problems, String what, Act act) {
+    private static void attempt(List<String> problems, String what, Step step) {
         try {
-            act.run();
+            step.run();
         } catch (IOException e) {
             problems.add(what + ": " + e.getMessage());
         }

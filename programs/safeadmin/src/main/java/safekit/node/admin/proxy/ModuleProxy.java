@@ -34,9 +34,9 @@ public final class ModuleProxy {
      * The lower bits of an incarnation. The first half of them counts runs of a process, the second
      * half the times that safeadmin stood in.
      */
-    private static final int RUNS = 0xffff;
+    private static final int RUN_MASK = 0xffff;
 
-    private static final int FIRST_STANDING_IN = 0x8000;
+    private static final int FIRST_PROXY_RUN = 0x8000;
 
     private final ModuleSetup setup;
     private final long dead;
@@ -51,25 +51,25 @@ public final class ModuleProxy {
      * When a heartbeat of the peer was last understood; before the first, when standing in began.
      * Only for the thread.
      */
-    private long understoodAt = BootClock.nanos();
+    private long lastHeartbeatAt = BootClock.nanos();
 
     /** Whether the log can still be told why the peer is not understood. That happens once. */
-    private boolean tellsDifference = true;
+    private boolean mayLogRefusal = true;
 
     private ModuleProxy(
             ModuleSetup setup, long deadIncarnation, boolean anchorHolds, long reservedNanos)
             throws IOException {
         this.setup = setup;
-        dead = deadIncarnation | RUNS;
+        dead = deadIncarnation | RUN_MASK;
         file = GenerationFile.open(setup.home().generationSlots(), setup.directories());
-        long speaker = speaker(setup, deadIncarnation);
+        long incarnation = incarnation(setup, deadIncarnation);
         long now = BootClock.nanos();
         state =
                 HeartbeatProxy.begin(
                         setup.settings(),
                         file.generation(),
                         dead,
-                        firstSequence(speaker, deadIncarnation),
+                        firstSequence(incarnation, deadIncarnation),
                         BootId.read(),
                         anchorHolds,
                         now,
@@ -79,10 +79,10 @@ public final class ModuleProxy {
                         setup.identity(),
                         setup.key(),
                         setup.routes(),
-                        speaker,
+                        incarnation,
                         new FromHeartbeats());
         thread = Threads.unstarted("warden " + setup.home().name(), this::run);
-        thread.setUncaughtExceptionHandler(this::broken);
+        thread.setUncaughtExceptionHandler(this::onFailure);
     }
 
     /**
@@ -96,9 +96,9 @@ public final class ModuleProxy {
     public static ModuleProxy start(
             ModuleSetup setup, long deadIncarnation, boolean anchorHolds, long reservedNanos)
             throws IOException {
-        var warden = new ModuleProxy(setup, deadIncarnation, anchorHolds, reservedNanos);
-        warden.thread.start();
-        return warden;
+        var proxy = new ModuleProxy(setup, deadIncarnation, anchorHolds, reservedNanos);
+        proxy.thread.start();
+        return proxy;
     }
 
     /**
@@ -106,16 +106,16 @@ public final class ModuleProxy {
      * the next process. It was never used before, because the encryption of the heartbeats depends
      * on that.
      */
-    private static long speaker(ModuleSetup setup, long deadIncarnation) throws IOException {
+    private static long incarnation(ModuleSetup setup, long deadIncarnation) throws IOException {
         boolean none = deadIncarnation >>> 16 == 0;
         long number = none ? System.currentTimeMillis() / 1000 - 1 : deadIncarnation >>> 16;
         KeptValues kept = KeptValues.open(setup.home().userVar().resolve("standin"));
         long next = kept.number("number", -1) == number ? kept.number("next", 0) : 0;
-        if (FIRST_STANDING_IN + next > RUNS) {
+        if (FIRST_PROXY_RUN + next > RUN_MASK) {
             throw new IOException("a process of the module must run before it is stood in again");
         }
         kept.put(Map.of("number", Long.toString(number), "next", Long.toString(next + 1)));
-        return number << 16 | (FIRST_STANDING_IN + next);
+        return number << 16 | (FIRST_PROXY_RUN + next);
     }
 
     /**
@@ -123,9 +123,9 @@ public final class ModuleProxy {
      * same dead process: each has room for 2^31 heartbeats. Where no process ran yet, the
      * incarnations differ in their seconds.
      */
-    private static long firstSequence(long speaker, long deadIncarnation) {
+    private static long firstSequence(long incarnation, long deadIncarnation) {
         boolean none = deadIncarnation >>> 16 == 0;
-        return (none ? speaker >>> 16 : speaker & RUNS) << 31;
+        return (none ? incarnation >>> 16 : incarnation & RUN_MASK) << 31;
     }
 
     /**
@@ -168,7 +168,7 @@ public final class ModuleProxy {
         }
     }
 
-    private void broken(Thread thread, Throwable why) {
+    private void onFailure(Thread thread, Throwable why) {
         stopped = true;
         LOG.log(System.Logger.Level.ERROR, thread.getName() + " is silent from now on", why);
     }
@@ -185,10 +185,10 @@ public final class ModuleProxy {
     }
 
     /** Tells in the log why the peer is not understood, before somebody starts the module. */
-    private void unheard(Refusal refusal) {
-        long silence = BootClock.nanos() - understoodAt;
-        if (tellsDifference && silence >= setup.settings().timeoutNanos()) {
-            tellsDifference = false;
+    private void logRefusal(Refusal refusal) {
+        long silence = BootClock.nanos() - lastHeartbeatAt;
+        if (mayLogRefusal && silence >= setup.settings().timeoutNanos()) {
+            mayLogRefusal = false;
             String why = setup.explainRefusedPeer(refusal);
             try (var log = new ModuleLog(setup.home().log())) {
                 log.write(Message.PRINT_EVENT.line(why).from("heart"), 0);
@@ -211,8 +211,8 @@ public final class ModuleProxy {
             boolean _ =
                     mailbox.offer(
                             () -> {
-                                understoodAt = BootClock.nanos();
-                                execute(HeartbeatProxy.heard(state, understoodAt, heartbeat));
+                                lastHeartbeatAt = BootClock.nanos();
+                                execute(HeartbeatProxy.heard(state, lastHeartbeatAt, heartbeat));
                             });
         }
 
@@ -221,7 +221,7 @@ public final class ModuleProxy {
 
         @Override
         public void notUnderstood(Refusal refusal) {
-            boolean _ = mailbox.offer(() -> unheard(refusal));
+            boolean _ = mailbox.offer(() -> logRefusal(refusal));
         }
 
         @Override

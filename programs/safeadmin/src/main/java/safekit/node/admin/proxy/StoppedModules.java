@@ -43,12 +43,12 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
      * So much time the search for changes may take in all directories of a module, because its
      * start waits.
      */
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(2);
 
     private final Home home;
     private final Modules modules;
     private final Predicate<ModuleSetup> anchorHolds;
-    private final Map<String, ModuleProxy> wardens = new TreeMap<>();
+    private final Map<String, ModuleProxy> proxies = new TreeMap<>();
     private final Set<String> died = new HashSet<>();
 
     /** The modules between {@link #begin} and {@link #end}, with their last dead incarnation. */
@@ -72,16 +72,16 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
         Handover before = stop(module);
         stopped.put(module, deadIncarnation);
         try {
-            ModuleHome its = home.module(module);
+            ModuleHome files = home.module(module);
             ModuleConfig config = modules.readable(module);
             if (config == null || config.heart() == null) {
                 return;
             }
-            protection(its, config);
-            ModuleSetup setup = ModuleSetup.read(its, modules.id(its), "");
+            protectData(files, config);
+            ModuleSetup setup = ModuleSetup.read(files, modules.id(files), "");
             boolean anchored = anchorHolds.test(setup);
             var proxy = ModuleProxy.start(setup, deadIncarnation, anchored, before.reservedNanos());
-            wardens.put(module, proxy);
+            proxies.put(module, proxy);
         } catch (StartDeferredException expected) {
             // In a cluster of three nodes, a new mirror learns its peer after its configuration.
             LOG.log(
@@ -102,11 +102,11 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
             return;
         }
         try {
-            boolean fenced = true;
+            boolean allProtected = true;
             for (ReplicatedDirectory directory : config.directories()) {
-                fenced &= WriteProtection.raised(Path.of(directory.directory()));
+                allProtected &= WriteProtection.raised(Path.of(directory.directory()));
             }
-            if (!fenced && paired(home.module(module), config)) {
+            if (!allProtected && paired(home.module(module), config)) {
                 // Protecting may change the generation record, which the running stand-in has open.
                 begin(module, deadIncarnation);
             }
@@ -124,30 +124,30 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
     }
 
     private Handover stop(String module) {
-        ModuleProxy warden = wardens.remove(module);
-        if (warden == null) {
+        ModuleProxy proxy = proxies.remove(module);
+        if (proxy == null) {
             return new Handover(0, false);
         }
         try {
-            Interrupts.run(warden::stop);
+            Interrupts.run(proxy::stop);
         } catch (IOException e) {
             LOG.log(System.Logger.Level.ERROR, "the stand-in for {0}: {1}", module, e);
         }
-        return new Handover(warden.reservedNanos(), warden.diedAsPrimary());
+        return new Handover(proxy.reservedNanos(), proxy.diedAsPrimary());
     }
 
     @Override
     public void cutOff(String module) {
-        ModuleHome its = home.module(module);
-        try (var log = new ModuleLog(its.log())) {
+        ModuleHome files = home.module(module);
+        try (var log = new ModuleLog(files.log())) {
             ModuleConfig config = modules.readable(module);
             if (config != null) {
-                tell(module, Leftovers.cutOff(its, config, log));
+                logProblems(module, Leftovers.cutOff(files, config, log));
             }
         }
     }
 
-    private static void tell(String module, List<String> problems) {
+    private static void logProblems(String module, List<String> problems) {
         problems.forEach(each -> LOG.log(System.Logger.Level.ERROR, "{0}: {1}", module, each));
     }
 
@@ -156,16 +156,17 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
         synchronized (this) {
             died.add(module);
         }
-        ModuleHome its = home.module(module);
-        try (var log = new ModuleLog(its.log())) {
+        ModuleHome files = home.module(module);
+        try (var log = new ModuleLog(files.log())) {
             death.forEach(line -> log.write(new LogLine(Level.E, "safeadmin", 0, line), 0));
             ModuleConfig config = modules.readable(module);
             if (config == null) {
                 return;
             }
-            tell(module, Leftovers.clean(its, config, log, perhapsPaired(its, config)));
+            logProblems(
+                    module, Leftovers.clean(files, config, log, pairedOrUnknown(files, config)));
         }
-        try (var store = new ResourceStore(its.resources())) {
+        try (var store = new ResourceStore(files.resources())) {
             store.put(
                     new ResourceStore.Assignment(
                             "state.local", "STOP NotReady", Dates.nowMicros(), "safeadmin"));
@@ -177,15 +178,15 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
      * A directory whose volume is missing gets no write protection, which would stay beneath the
      * volume.
      */
-    private static void protection(ModuleHome its, ModuleConfig config) throws IOException {
-        Volumes volumes = Volumes.inspect(its, config);
+    private static void protectData(ModuleHome files, ModuleConfig config) throws IOException {
+        Volumes volumes = Volumes.inspect(files, config);
         if (volumes.wrong().isEmpty()) {
             volumes.accept();
         }
-        if (!paired(its, config)) {
+        if (!paired(files, config)) {
             return;
         }
-        Instant written = Files.getLastModifiedTime(its.generationSlots()).toInstant();
+        Instant written = Files.getLastModifiedTime(files.generationSlots()).toInstant();
         var open = new ArrayList<Path>();
         for (ReplicatedDirectory directory : config.directories()) {
             Path path = Path.of(directory.directory());
@@ -196,12 +197,12 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
             }
         }
         try {
-            lookForChanges(its, open, written);
+            lookForChanges(files, open, written);
         } catch (IOException broken) { // That is no reason to be silent on the heartbeats.
             LOG.log(
                     System.Logger.Level.ERROR,
                     "{0}: changes are not told: {1}",
-                    its.name(),
+                    files.name(),
                     broken);
         }
     }
@@ -210,17 +211,17 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
      * Looks for changes that were made without a write protection. No log has them, so the next
      * resync must compare everything.
      */
-    private static void lookForChanges(ModuleHome its, List<Path> open, Instant written)
+    private static void lookForChanges(ModuleHome files, List<Path> open, Instant written)
             throws IOException {
         if (open.isEmpty()) {
             return;
         }
-        try (var file = GenerationFile.open(its.generationSlots(), GenerationRecord.empty(0))) {
+        try (var file = GenerationFile.open(files.generationSlots(), GenerationRecord.empty(0))) {
             Optional<Path> found =
-                    UnprotectedChanges.change(file.generation(), written, open, PATIENCE);
+                    UnprotectedChanges.change(file.generation(), written, open, SEARCH_TIMEOUT);
             if (found.isPresent() && file.generation().logValid()) {
                 file.write(file.generation().logInvalid());
-                try (var log = new ModuleLog(its.log())) {
+                try (var log = new ModuleLog(files.log())) {
                     log.write(Message.CHANGED_UNFENCED.line(found.get()), 0);
                 }
             }
@@ -232,23 +233,23 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
      * tell, the data counts as that of a pair: an error must not keep an application or an address
      * alive.
      */
-    private static boolean perhapsPaired(ModuleHome its, ModuleConfig config) {
+    private static boolean pairedOrUnknown(ModuleHome files, ModuleConfig config) {
         try {
-            return paired(its, config);
+            return paired(files, config);
         } catch (IOException broken) {
-            LOG.log(System.Logger.Level.ERROR, "{0}: taken for paired: {1}", its.name(), broken);
+            LOG.log(System.Logger.Level.ERROR, "{0}: taken for paired: {1}", files.name(), broken);
             return !config.directories().isEmpty();
         }
     }
 
     /** Whether the directories hold data of a pair, which nobody may change now. */
-    private static boolean paired(ModuleHome its, ModuleConfig config) throws IOException {
-        if (config.directories().isEmpty() || Files.exists(its.opened())) {
+    private static boolean paired(ModuleHome files, ModuleConfig config) throws IOException {
+        if (config.directories().isEmpty() || Files.exists(files.opened())) {
             return false;
         }
         // Opening would create a generation record that describes a module without replicated
         // directories.
-        return Files.exists(its.generationSlots())
-                && GenerationFile.read(its.generationSlots()).guarded();
+        return Files.exists(files.generationSlots())
+                && GenerationFile.read(files.generationSlots()).guarded();
     }
 }

@@ -41,14 +41,14 @@ final class UnprotectedChanges {
      * @param written when the generation record was last written
      */
     static Optional<Path> change(
-            GenerationRecord generation, Instant written, List<Path> directories, Duration patience)
+            GenerationRecord generation, Instant written, List<Path> directories, Duration timeout)
             throws IOException {
-        Instant fenced = fenced(generation, written);
-        if (fenced == null) {
+        Instant protectedUntil = protectedUntil(generation, written);
+        if (protectedUntil == null) {
             return Optional.empty();
         }
         try {
-            return search(directories, FileTime.from(fenced), Deadline.after(patience));
+            return search(directories, FileTime.from(protectedUntil), Deadline.after(timeout));
         } catch (NoSuchFileException gone) { // Somebody works there now.
             return Optional.of(Path.of(gone.getFile()));
         } catch (DirectoryIteratorException broken) {
@@ -57,7 +57,7 @@ final class UnprotectedChanges {
     }
 
     /** The moment until which only the module changed the data; null when nobody knows. */
-    private static @Nullable Instant fenced(GenerationRecord generation, Instant written) {
+    private static @Nullable Instant protectedUntil(GenerationRecord generation, Instant written) {
         if (generation.boot().equals(Boot.CLEAN)) {
             return written;
         }

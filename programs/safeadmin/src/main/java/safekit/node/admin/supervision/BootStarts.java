@@ -34,11 +34,11 @@ public final class BootStarts {
 
     private final Modules modules;
     private final Supervisor supervisor;
-    private final ScheduledExecutorService later;
+    private final ScheduledExecutorService scheduler;
     private final Consumer<String> beforeStart;
 
     /** The modules that still have to start, each with its order. */
-    private final Map<String, ModuleCommand> awaited = new TreeMap<>();
+    private final Map<String, ModuleCommand> pending = new TreeMap<>();
 
     /**
      * @param beforeStart is called with each module before it starts, and may wait
@@ -46,12 +46,12 @@ public final class BootStarts {
     public BootStarts(
             Modules modules,
             Supervisor supervisor,
-            ScheduledExecutorService later,
+            ScheduledExecutorService scheduler,
             Consumer<String> beforeStart) {
         this.beforeStart = beforeStart;
         this.modules = modules;
         this.supervisor = supervisor;
-        this.later = later;
+        this.scheduler = scheduler;
     }
 
     /**
@@ -71,17 +71,15 @@ public final class BootStarts {
                 if (ranUnmarked) {
                     DurableFile.write(file, RAN);
                 }
-                boolean withMachine = newBoot && !ranUnmarked;
+                boolean atBoot = newBoot && !ranUnmarked;
                 boolean starts =
-                        withMachine
-                                ? supervisor.settings().startsAtBoot(module)
-                                : Files.exists(file);
-                if (starts && withMachine) {
-                    awaited.put(name, ModuleCommand.WITH_MACHINE);
+                        atBoot ? supervisor.settings().startsAtBoot(module) : Files.exists(file);
+                if (starts && atBoot) {
+                    pending.put(name, ModuleCommand.WITH_MACHINE);
                     DurableFile.write(file, WITH_MACHINE);
                 } else if (starts) {
                     boolean ran = Files.readString(file).equals(RAN);
-                    awaited.put(name, ran ? ModuleCommand.AUTOMATIC : ModuleCommand.WITH_MACHINE);
+                    pending.put(name, ran ? ModuleCommand.AUTOMATIC : ModuleCommand.WITH_MACHINE);
                 } else {
                     Files.deleteIfExists(file);
                 }
@@ -117,12 +115,12 @@ public final class BootStarts {
 
     /** Starts the modules that {@link #note} found. */
     public synchronized void begin() {
-        for (var entry : awaited.entrySet()) {
+        for (var entry : pending.entrySet()) {
             String name = entry.getKey();
             ModuleConfig config = modules.readable(name);
             boolean atBoot = entry.getValue().equals(ModuleCommand.WITH_MACHINE);
             long delay = config == null || !atBoot ? 0 : config.service().bootDelay().toMillis();
-            Future<?> _ = later.schedule(() -> start(name), delay, TimeUnit.MILLISECONDS);
+            Future<?> _ = scheduler.schedule(() -> start(name), delay, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -133,12 +131,12 @@ public final class BootStarts {
 
     /** Whether the module still has to start. */
     public synchronized boolean awaits(String module) {
-        return awaited.containsKey(module);
+        return pending.containsKey(module);
     }
 
     /** Called when somebody stops the module. After this it no longer starts by itself. */
     public synchronized void cancel(ModuleHome module) throws IOException {
-        awaited.remove(module.name());
+        pending.remove(module.name());
         supervisor.settings().sight().startCancelled(module.name());
         Files.deleteIfExists(file(module));
     }
@@ -168,17 +166,17 @@ public final class BootStarts {
     }
 
     private synchronized void startNow(String name) {
-        ModuleCommand order = awaited.get(name);
-        if (order == null) {
+        ModuleCommand command = pending.get(name);
+        if (command == null) {
             return;
         }
         if (!modules.isInstalled(name)) {
-            awaited.remove(name);
+            pending.remove(name);
             return;
         }
         try {
             if (modules.isConfigured(name) && !supervisor.runs(name)) {
-                supervisor.start(name, order);
+                supervisor.start(name, command);
             }
             cancel(modules.required(name));
         } catch (IOException | CommandFailed e) {
@@ -188,7 +186,7 @@ public final class BootStarts {
                             : String.valueOf(e.getMessage());
             supervisor.settings().sight().startRefused(name, reason);
             LOG.log(ERROR, "module {0} does not start yet: {1}", name, e);
-            Future<?> _ = later.schedule(() -> start(name), RETRY_SECONDS, TimeUnit.SECONDS);
+            Future<?> _ = scheduler.schedule(() -> start(name), RETRY_SECONDS, TimeUnit.SECONDS);
         }
     }
 

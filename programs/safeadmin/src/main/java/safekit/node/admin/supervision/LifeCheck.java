@@ -23,16 +23,16 @@ import safekit.node.local.LocalConnection;
  */
 final class LifeCheck implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(LifeCheck.class.getName());
-    private static final int ASKED_PER_PATIENCE = 5;
-    private static final long LOOK_NANOS = 50_000_000;
+    private static final int POLLS_PER_TIMEOUT = 5;
+    private static final long RECONNECT_NANOS = 50_000_000;
 
     /** A process that is starting may go without progress so many times longer. */
-    private static final int TO_BEGIN = 10;
+    private static final int STARTUP_TIMEOUT_FACTOR = 10;
 
     private final String name;
     private final Path socket;
-    private final MembershipPublisher sight;
-    private volatile Duration patience;
+    private final MembershipPublisher publisher;
+    private volatile Duration timeout;
     private final SupervisedProcess process;
     private final Runnable killProcess;
     private volatile boolean closed;
@@ -48,22 +48,22 @@ final class LifeCheck implements AutoCloseable {
             throws IOException {
         this.name = module.name();
         this.socket = module.socket();
-        this.patience = settings.patience(name);
-        this.sight = settings.sight();
+        this.timeout = settings.patience(name);
+        this.publisher = settings.sight();
         this.process = process;
         this.killProcess = kill;
     }
 
     /** Takes the timeout of a new configuration. */
-    void reconfigure(Duration nextPatience) {
-        patience = nextPatience;
+    void reconfigure(Duration nextTimeout) {
+        timeout = nextTimeout;
     }
 
     void start() {
         Thread asking = Threads.unstarted("pulse " + name, this::ask);
-        sight.begins(name, asking);
+        publisher.register(name, asking);
         asking.start();
-        Threads.start("hung " + name, this::judge);
+        Threads.start("hung " + name, this::detectHang);
     }
 
     private void ask() {
@@ -80,14 +80,14 @@ final class LifeCheck implements AutoCloseable {
                 }
             }
             // Soon, because nobody knows when a new process begins to listen.
-            LockSupport.parkNanos(LOOK_NANOS);
+            LockSupport.parkNanos(RECONNECT_NANOS);
         }
     }
 
     private void askOn(LocalConnection connection) throws IOException {
         while (!closed) {
             var words = new ArrayList<>(List.of("pulse"));
-            words.addAll(sight.words(name));
+            words.addAll(publisher.words(name));
             var answer = new StringBuilder();
             Request request = Request.of("safeadmin", words.toArray(String[]::new));
             if (connection.ask(request, output -> answer.append(output.text())) != 0) {
@@ -97,13 +97,13 @@ final class LifeCheck implements AutoCloseable {
             answeredAt = System.nanoTime();
             answered = true;
             String first = answer.toString().lines().findFirst().orElse("");
-            process.saysThatItStops(List.of(first.split(" ", -1)).contains(ModuleStates.ENDS));
-            sight.answered(name, answer.toString());
+            process.setStopsByItself(List.of(first.split(" ", -1)).contains(ModuleStates.ENDS));
+            publisher.answered(name, answer.toString());
             LockSupport.parkNanos(interval()); // MembershipPublisher unparks this thread.
         }
     }
 
-    private void judge() {
+    private void detectHang() {
         long last = System.nanoTime();
         while (!closed) {
             Poll.pause(Duration.ofNanos(interval()));
@@ -112,13 +112,13 @@ final class LifeCheck implements AutoCloseable {
                 answeredAt = now;
             }
             // Read before the time of the last answer, because one may come just now.
-            long most = mostSilentNanos();
+            long allowed = allowedSilenceNanos();
             long silent = now - answeredAt;
-            boolean ownPause = now - last > patience.toNanos() / 2;
+            boolean ownPause = now - last > timeout.toNanos() / 2;
             last = now;
             if (ownPause) {
                 answeredAt = Math.max(answeredAt, now);
-            } else if (silent > most && !closed) {
+            } else if (silent > allowed && !closed) {
                 kill(now - silent, TimeUnit.NANOSECONDS.toMillis(silent));
                 return;
             } else if (listens && silent > interval() + PulseRequests.TIMEOUT.toNanos()) {
@@ -132,7 +132,7 @@ final class LifeCheck implements AutoCloseable {
         if (starting) {
             process.startHung(millis);
         } else {
-            process.hung(millis, patience.multipliedBy(2));
+            process.hung(millis, timeout.multipliedBy(2));
         }
         killProcess.run();
         reportSilence(since, true);
@@ -144,16 +144,16 @@ final class LifeCheck implements AutoCloseable {
     /** Synchronized with {@link #close}: afterwards the next process of the module may run. */
     private synchronized void reportSilence(long since, boolean killed) {
         if (!closed) {
-            sight.isSilent(name, since, killed);
+            publisher.markUnresponsive(name, since, killed);
         }
     }
 
     private long interval() {
-        return patience.toNanos() / ASKED_PER_PATIENCE;
+        return timeout.toNanos() / POLLS_PER_TIMEOUT;
     }
 
-    private long mostSilentNanos() {
-        return isStarting() ? TO_BEGIN * patience.toNanos() : patience.toNanos();
+    private long allowedSilenceNanos() {
+        return isStarting() ? STARTUP_TIMEOUT_FACTOR * timeout.toNanos() : timeout.toNanos();
     }
 
     private boolean isStarting() {
@@ -163,6 +163,6 @@ final class LifeCheck implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        sight.ends(name);
+        publisher.unregister(name);
     }
 }

@@ -28,7 +28,7 @@ public final class MembershipPublisher {
      * For each module that runs: the thread that speaks with its process, and the cluster in which
      * that can be.
      */
-    private final Map<String, Told> processes = new ConcurrentHashMap<>();
+    private final Map<String, Registration> processes = new ConcurrentHashMap<>();
 
     /** What the processes last said about their conditions. */
     private final Map<String, String> conditions = new ConcurrentHashMap<>();
@@ -40,7 +40,7 @@ public final class MembershipPublisher {
      */
     private volatile Function<String, List<String>> words = _ -> List.of("up");
 
-    private volatile Runnable moved = () -> {};
+    private volatile Runnable onChange = () -> {};
     private volatile ProcessListener listener = new ProcessListener() {};
 
     /** The processes that have stopped answering. */
@@ -51,17 +51,17 @@ public final class MembershipPublisher {
 
     private record Silence(long sinceNanos, boolean killed) {}
 
-    private record Told(Thread by, String cluster) {}
+    private record Registration(Thread poller, String cluster) {}
 
     /**
      * Sets the source of what is known.
      *
-     * @param seen what to tell the process of a module, as in {@link #words}
-     * @param whenMoved is run when {@link #behind} may have changed
+     * @param source what to tell the process of a module, as in {@link #words}
+     * @param changeListener is run when {@link #behind} may have changed
      */
-    public void of(Function<String, List<String>> seen, Runnable whenMoved) {
-        words = seen;
-        moved = whenMoved;
+    public void of(Function<String, List<String>> source, Runnable changeListener) {
+        words = source;
+        onChange = changeListener;
     }
 
     public void setListener(ProcessListener next) {
@@ -78,8 +78,8 @@ public final class MembershipPublisher {
     }
 
     /** From now on this thread speaks with the process of the module. News wakes it. */
-    void begins(String module, Thread by) {
-        processes.put(module, new Told(by, UNKNOWN));
+    void register(String module, Thread poller) {
+        processes.put(module, new Registration(poller, UNKNOWN));
         refusals.remove(module);
         listener.started(module);
     }
@@ -93,13 +93,13 @@ public final class MembershipPublisher {
         }
         for (String word : first) {
             if (word.startsWith(CLUSTER)) {
-                reaches(module, word.substring(CLUSTER.length()));
+                recordCluster(module, word.substring(CLUSTER.length()));
             }
         }
         // A process of an older version does not send the second line.
         boolean changed = lines.length == 2 && !lines[1].equals(conditions.put(module, lines[1]));
         if (silent.remove(module) != null || changed) {
-            moved.run();
+            onChange.run();
         }
     }
 
@@ -109,12 +109,12 @@ public final class MembershipPublisher {
      *
      * @param killed whether it was killed for that; the kernel may keep it while a disk hangs
      */
-    void isSilent(String module, long sinceNanos, boolean killed) {
+    void markUnresponsive(String module, long sinceNanos, boolean killed) {
         silent.put(module, new Silence(sinceNanos, killed));
         if (killed) {
             listener.ended(module);
         }
-        moved.run();
+        onChange.run();
     }
 
     /** The text of {@link #conditions} for a process that has just failed to answer in time. */
@@ -147,26 +147,27 @@ public final class MembershipPublisher {
         return all;
     }
 
-    private void reaches(String module, String cluster) {
-        Told before = processes.get(module);
+    private void recordCluster(String module, String cluster) {
+        Registration before = processes.get(module);
         if (before != null && !before.cluster().equals(cluster)) {
             // The module may have ended meanwhile: then it is not put back.
-            processes.computeIfPresent(module, (_, told) -> new Told(told.by(), cluster));
-            moved.run();
+            processes.computeIfPresent(
+                    module, (_, registration) -> new Registration(registration.poller(), cluster));
+            onChange.run();
         }
     }
 
     /** Notes why an automatic start of the module has failed. */
     void startRefused(String module, String reason) {
         if (!reason.equals(refusals.put(module, reason))) {
-            moved.run();
+            onChange.run();
         }
     }
 
     /** Notes that the module is no longer to be started automatically. */
     void startCancelled(String module) {
         if (refusals.remove(module) != null) {
-            moved.run();
+            onChange.run();
         }
     }
 
@@ -186,20 +187,20 @@ public final class MembershipPublisher {
     }
 
     /** Forgets the process of the module, because it has ended. */
-    void ends(String module) {
+    void unregister(String module) {
         processes.remove(module);
         conditions.remove(module);
         silent.remove(module);
         listener.ended(module);
-        moved.run();
+        onChange.run();
     }
 
     /** The running modules that cannot be in this cluster, or have not yet said that they can. */
     public Set<String> behind(String cluster) {
         var names = new TreeSet<String>();
         processes.forEach(
-                (module, told) -> {
-                    if (!told.cluster().equals(cluster)) {
+                (module, registration) -> {
+                    if (!registration.cluster().equals(cluster)) {
                         names.add(module);
                     }
                 });
@@ -208,14 +209,14 @@ public final class MembershipPublisher {
 
     /** Asks the module's process for its condition now, instead of at the next life check. */
     public void askNow(String module) {
-        Told told = processes.get(module);
-        if (told != null) {
-            LockSupport.unpark(told.by());
+        Registration registration = processes.get(module);
+        if (registration != null) {
+            LockSupport.unpark(registration.poller());
         }
     }
 
     /** Wakes the threads, because there is something new to tell. */
     public void changed() {
-        processes.values().forEach(told -> LockSupport.unpark(told.by()));
+        processes.values().forEach(registration -> LockSupport.unpark(registration.poller()));
     }
 }

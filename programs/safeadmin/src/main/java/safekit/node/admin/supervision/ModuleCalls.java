@@ -23,7 +23,7 @@ import safekit.node.local.LocalConnection;
  * @param runs whether a process of the module runs
  */
 public record ModuleCalls(Home home, Predicate<String> runs) {
-    private static final Duration TO_BEGIN = Duration.ofSeconds(20);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration POLL = Duration.ofMillis(50);
 
     /** Asks the process of a module. Fails when none answers. */
@@ -89,7 +89,7 @@ public record ModuleCalls(Home home, Predicate<String> runs) {
      * process runs.
      */
     private @Nullable LocalConnection connect(String name) throws IOException {
-        Deadline deadline = Deadline.after(TO_BEGIN);
+        Deadline deadline = Deadline.after(STARTUP_TIMEOUT);
         while (runs.test(name)) {
             try {
                 return LocalConnection.to(home.module(name).socket());

@@ -20,7 +20,7 @@ import safekit.node.local.Reporter;
 import safekit.node.store.UserSetting;
 
 /** Lets a running module take over another configuration. */
-public record RunningModule(String name, Modules modules, ModuleCalls questions, Reporter reporter)
+public record RunningModule(String name, Modules modules, ModuleCalls calls, Reporter reporter)
         implements Configuration.User {
     @Override
     public void admit(ModuleHome module, ModuleConfig next) throws IOException, CommandFailed {
@@ -63,7 +63,7 @@ public record RunningModule(String name, Modules modules, ModuleCalls questions,
     public void reset(List<String> switches, boolean failover) throws IOException, CommandFailed {
         for (String each : switches) {
             String value = each.equals(UserSetting.FAILOVER) && !failover ? "off" : "on";
-            if (questions.ask(name, Request.of("safeadmin", each, value), this::warn) != 0) {
+            if (calls.ask(name, Request.of("safeadmin", each, value), this::warn) != 0) {
                 throw new CommandFailed(
                         Problem.Code.FAILED,
                         "the module %s did not set %s back".formatted(name, each));
@@ -73,7 +73,7 @@ public record RunningModule(String name, Modules modules, ModuleCalls questions,
 
     @Override
     public void reconfigure() throws IOException, CommandFailed {
-        int code = questions.ask(name, Request.of("safeadmin", "config"), this::warn);
+        int code = calls.ask(name, Request.of("safeadmin", "config"), this::warn);
         if (code != 0) {
             throw new CommandFailed(
                     Problem.Code.CONFLICT, "the module " + name + " did not take it over");

@@ -23,17 +23,17 @@ import safekit.node.store.ModuleLog;
  * and again, so the log of the module tells each reason only once. Not thread-safe.
  */
 final class StartConditions {
-    private final Map<String, String> told = new TreeMap<>();
+    private final Map<String, String> logged = new TreeMap<>();
 
     /** Fails with the reason when the machine lacks something that the module needs. */
-    void require(ModuleHome module, @Nullable ModuleConfig config, ModuleCommand order)
+    void require(ModuleHome module, @Nullable ModuleConfig config, ModuleCommand command)
             throws IOException, CommandFailed {
-        String unmet = config == null ? "" : unmet(module, config, order);
+        String unmet = config == null ? "" : unmet(module, config, command);
         if (unmet.isEmpty()) {
-            told.remove(module.name());
+            logged.remove(module.name());
             return;
         }
-        if (!unmet.equals(told.put(module.name(), unmet))) {
+        if (!unmet.equals(logged.put(module.name(), unmet))) {
             try (var log = new ModuleLog(module.log())) {
                 log.write(Message.PRINT_EVENT.line("start refused: " + unmet).from("safeadmin"), 0);
             }
@@ -45,12 +45,13 @@ final class StartConditions {
     }
 
     /** The volumes come first: without its volume a directory is missing, but must not be made. */
-    private static String unmet(ModuleHome module, ModuleConfig config, ModuleCommand order)
+    private static String unmet(ModuleHome module, ModuleConfig config, ModuleCommand command)
             throws IOException {
         boolean restoring = Files.exists(module.restoring());
         List<String> lines = restoring ? Files.readAllLines(module.restoring()) : List.of();
         // A full resync from a primary replaces the incomplete files.
-        boolean resyncs = lines.size() > 1 && order.command() == Command.second && order.fullsync();
+        boolean resyncs =
+                lines.size() > 1 && command.command() == Command.second && command.fullsync();
         if (restoring && !resyncs) {
             return "the restore of a backup has not finished. If it was interrupted, repeat it with safekit backup restore %s -m %s. To go back instead, %sdelete %s"
                     .formatted(
@@ -63,7 +64,7 @@ final class StartConditions {
         }
         Volumes volumes = Volumes.inspect(module, config);
         for (WrongVolume wrong : volumes.wrong()) {
-            if (!wrong.isAcceptedBy(order)) {
+            if (!wrong.isAcceptedBy(command)) {
                 return wrong.explanation();
             }
         }

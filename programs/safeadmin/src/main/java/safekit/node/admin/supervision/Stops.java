@@ -17,11 +17,11 @@ import safekit.node.local.Reporter;
  */
 public final class Stops {
     private static final Duration POLL = Duration.ofMillis(50);
-    private static final Duration SILENT = Duration.ofSeconds(3);
+    private static final Duration NOTICE_DELAY = Duration.ofSeconds(3);
 
     private final Supervisor supervisor;
     private final ModuleStates states;
-    private final Map<String, Integer> orders = new ConcurrentHashMap<>();
+    private final Map<String, Integer> stopRequests = new ConcurrentHashMap<>();
 
     public Stops(Supervisor supervisor, ModuleStates states) {
         this.supervisor = supervisor;
@@ -30,7 +30,7 @@ public final class Stops {
 
     /** Called when somebody orders the module to stop. Commands in {@link #awaitEnd} give up. */
     public void ordered(String module) {
-        orders.merge(module, 1, Integer::sum);
+        stopRequests.merge(module, 1, Integer::sum);
     }
 
     /**
@@ -41,17 +41,17 @@ public final class Stops {
      */
     public void awaitEnd(String module, String command, Reporter reporter)
             throws IOException, CommandFailed {
-        int before = orders.getOrDefault(module, 0);
-        Deadline notice = Deadline.after(SILENT);
-        boolean told = false;
+        int before = stopRequests.getOrDefault(module, 0);
+        Deadline notice = Deadline.after(NOTICE_DELAY);
+        boolean warned = false;
         while (isStopping(module)) {
             if (reporter.isAbandoned()) {
                 throw new CommandFailed(
                         Problem.Code.CANCELLED, "nobody waits for this command any more");
             }
-            giveWay(module, command, before);
-            if (!told && notice.hasPassed()) {
-                told = true;
+            failIfStopRequested(module, command, before);
+            if (!warned && notice.hasPassed()) {
+                warned = true;
                 reporter.warn(
                         "the module %1$s is still stopping: %2$s waits for it (safekit log -m %1$s)"
                                 .formatted(module, command));
@@ -62,13 +62,14 @@ public final class Stops {
 
     /** Lets a command wait for something else. Fails as {@link #awaitEnd} does. */
     public void await(String module, String command, Runnable waiting) throws CommandFailed {
-        int before = orders.getOrDefault(module, 0);
+        int before = stopRequests.getOrDefault(module, 0);
         waiting.run();
-        giveWay(module, command, before);
+        failIfStopRequested(module, command, before);
     }
 
-    private void giveWay(String module, String command, int ordersBefore) throws CommandFailed {
-        if (orders.getOrDefault(module, 0) != ordersBefore) {
+    private void failIfStopRequested(String module, String command, int requestsBefore)
+            throws CommandFailed {
+        if (stopRequests.getOrDefault(module, 0) != requestsBefore) {
             throw new CommandFailed(Problem.Code.CANCELLED, command + " given up")
                     .because("the module %s was ordered to stop meanwhile".formatted(module));
         }

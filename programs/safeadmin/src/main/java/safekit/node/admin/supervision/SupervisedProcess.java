@@ -98,7 +98,7 @@ public final class SupervisedProcess {
                     "the process of the module " + module.name() + " ended at its start");
         }
         var process = new SupervisedProcess(module, identity, child.toHandle(), child, incarnation);
-        process.note();
+        process.writeRecord();
         return process;
     }
 
@@ -110,7 +110,7 @@ public final class SupervisedProcess {
     }
 
     /** Writes down which process this is, for the next safeadmin. */
-    void note() throws IOException {
+    void writeRecord() throws IOException {
         ProcessIdentity alive = Objects.requireNonNull(identity, "a dead process is not noted");
         DurableFile.write(file(module), alive.print() + " " + incarnation + "\n");
     }
@@ -120,43 +120,43 @@ public final class SupervisedProcess {
      *
      * @param running the process; null when it has ended
      */
-    record Noted(@Nullable SupervisedProcess running, long incarnation) {}
+    record Recorded(@Nullable SupervisedProcess running, long incarnation) {}
 
     /** The process that an earlier safeadmin started; null when none is known. */
-    static @Nullable Noted noted(ModuleHome module) throws IOException {
-        Noted process = noted(module, file(module));
-        Noted holder = holder(module);
-        if (process == null || holder == null) {
-            return process == null ? holder : process;
+    static @Nullable Recorded recorded(ModuleHome module) throws IOException {
+        Recorded process = recorded(module, file(module));
+        Recorded lockHolder = lockHolder(module);
+        if (process == null || lockHolder == null) {
+            return process == null ? lockHolder : process;
         }
-        if (process.running() != null || holder.running() != null) {
-            return process.running() != null ? process : holder;
+        if (process.running() != null || lockHolder.running() != null) {
+            return process.running() != null ? process : lockHolder;
         }
-        return process.incarnation() > holder.incarnation() ? process : holder;
+        return process.incarnation() > lockHolder.incarnation() ? process : lockHolder;
     }
 
     /**
-     * Finds the process that an earlier safeadmin started, as {@link #noted} does. When no process
-     * runs, this also takes a new incarnation. A process that was started but not written down, and
-     * takes its lock only now, then finds the newer incarnation and does not begin.
+     * Finds the process that an earlier safeadmin started, as {@link #recorded} does. When no
+     * process runs, this also takes a new incarnation. A process that was started but not written
+     * down, and takes its lock only now, then finds the newer incarnation and does not begin.
      */
-    static @Nullable Noted left(ModuleHome module) throws IOException {
-        Noted noted = noted(module);
-        boolean runs = noted != null && noted.running() != null;
+    static @Nullable Recorded adoptOrInvalidate(ModuleHome module) throws IOException {
+        Recorded recorded = recorded(module);
+        boolean runs = recorded != null && recorded.running() != null;
         if (runs || Incarnations.last(module) == 0) {
-            return noted;
+            return recorded;
         }
         long _ = Incarnations.next(module);
-        return noted(module);
+        return recorded(module);
     }
 
     /** Whether a process of the module was written down that has died. */
-    static boolean leftDead(ModuleHome module) {
+    static boolean diedUnsupervised(ModuleHome module) {
         try {
-            Noted noted = left(module);
-            return noted != null
-                    && noted.running() == null
-                    && codeOf(module, noted.incarnation()) != IN_ORDER;
+            Recorded recorded = adoptOrInvalidate(module);
+            return recorded != null
+                    && recorded.running() == null
+                    && codeOf(module, recorded.incarnation()) != IN_ORDER;
         } catch (IOException unreadable) {
             LOG.log(System.Logger.Level.WARNING, "{0}: {1}", module.name(), unreadable);
             return false;
@@ -164,12 +164,12 @@ public final class SupervisedProcess {
     }
 
     /** The process that names itself in the lock of the module; null when none does. */
-    static @Nullable Noted holder(ModuleHome module) throws IOException {
+    static @Nullable Recorded lockHolder(ModuleHome module) throws IOException {
         boolean named = Files.exists(module.lock()) && Files.size(module.lock()) > 0;
-        return named ? noted(module, module.lock()) : null;
+        return named ? recorded(module, module.lock()) : null;
     }
 
-    private static @Nullable Noted noted(ModuleHome module, Path file) throws IOException {
+    private static @Nullable Recorded recorded(ModuleHome module, Path file) throws IOException {
         if (!Files.exists(file)) {
             return null;
         }
@@ -177,14 +177,14 @@ public final class SupervisedProcess {
         String[] words = Files.readString(file).strip().split(" ", -1);
         if (identity == null || words.length != 4 || !words[3].matches("[0-9]{1,18}")) {
             LOG.log(System.Logger.Level.WARNING, "{0} is damaged, expected four numbers", file);
-            return new Noted(null, Incarnations.last(module));
+            return new Recorded(null, Incarnations.last(module));
         }
         long incarnation = Long.parseLong(words[3]);
         ProcessHandle handle = ProcessHandle.of(identity.id()).orElse(null);
         if (handle == null || !identity.isAlive()) {
-            return new Noted(null, incarnation);
+            return new Recorded(null, incarnation);
         }
-        return new Noted(
+        return new Recorded(
                 new SupervisedProcess(module, identity, handle, null, incarnation), incarnation);
     }
 
@@ -242,7 +242,7 @@ public final class SupervisedProcess {
      * Takes what the process says with each sign of life: whether it will stop by itself, for
      * example after too many restarts.
      */
-    void saysThatItStops(boolean stops) {
+    void setStopsByItself(boolean stops) {
         stopsByItself = stops;
     }
 

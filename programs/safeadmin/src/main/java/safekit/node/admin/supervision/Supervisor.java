@@ -49,9 +49,9 @@ public final class Supervisor implements AutoCloseable {
     private final Cleaner cleaner;
     private final Supplier<String> nodeName;
     private final Map<String, SupervisedProcess> running = new TreeMap<>();
-    private final RestartPauses pauses = new RestartPauses();
+    private final RestartBackoff backoff = new RestartBackoff();
     private final StartConditions conditions = new StartConditions();
-    private final ScheduledExecutorService later = Threads.scheduler("restart");
+    private final ScheduledExecutorService scheduler = Threads.scheduler("restart");
     private final Map<String, LifeCheck> lifeChecks = new ConcurrentHashMap<>();
     private final Set<String> reserved = new HashSet<>();
 
@@ -88,7 +88,7 @@ public final class Supervisor implements AutoCloseable {
     public synchronized void adopt(boolean newBoot) throws IOException {
         // Scripts of dead modules may take long, so the addresses of all of them go first.
         modules.configured().stream()
-                .filter(name -> !newBoot && SupervisedProcess.leftDead(home.module(name)))
+                .filter(name -> !newBoot && SupervisedProcess.diedUnsupervised(home.module(name)))
                 .forEach(cleaner::cutOff);
         for (String name : modules.configured()) {
             try {
@@ -102,17 +102,17 @@ public final class Supervisor implements AutoCloseable {
     private void adopt(String name, boolean newBoot) throws IOException {
         ModuleHome module = home.module(name);
         Files.createDirectories(module.userVar());
-        SupervisedProcess.Noted noted = SupervisedProcess.left(module);
-        if (noted != null && noted.running() != null) {
+        SupervisedProcess.Recorded recorded = SupervisedProcess.adoptOrInvalidate(module);
+        if (recorded != null && recorded.running() != null) {
             LOG.log(System.Logger.Level.INFO, "the module {0} runs: adopted", name);
-            watch(name, noted.running());
-        } else if (noted == null || newBoot) {
+            watch(name, recorded.running());
+        } else if (recorded == null || newBoot) {
             SupervisedProcess.forget(module);
             proxies.begin(name, Incarnations.last(module));
         } else {
             // This returns at once: the scripts of the module may ask safeadmin, which does not
             // answer yet.
-            watch(name, SupervisedProcess.dead(module, noted.incarnation()));
+            watch(name, SupervisedProcess.dead(module, recorded.incarnation()));
         }
     }
 
@@ -152,7 +152,7 @@ public final class Supervisor implements AutoCloseable {
     }
 
     /** Starts the process of a configured module. Refuses when one runs. */
-    public synchronized void start(String name, ModuleCommand order)
+    public synchronized void start(String name, ModuleCommand command)
             throws IOException, CommandFailed {
         if (closing) {
             throw new CommandFailed(Problem.Code.BUSY, "safeadmin is stopping");
@@ -166,7 +166,7 @@ public final class Supervisor implements AutoCloseable {
         }
         ModuleHome module = modules.requiredActive(name);
         Files.createDirectories(module.userVar());
-        conditions.require(module, modules.readable(name), order);
+        conditions.require(module, modules.readable(name), command);
         proxies.protect(name);
         Configuration.forgetFormer(module);
         long incarnation = Incarnations.next(module);
@@ -182,7 +182,7 @@ public final class Supervisor implements AutoCloseable {
                             handover.diedAsPrimary(),
                             handover.reservedNanos(),
                             settings.failover(module),
-                            order));
+                            command));
             started = true;
         } finally {
             if (!started) {
@@ -344,7 +344,7 @@ public final class Supervisor implements AutoCloseable {
                     int code = process.awaitEnd();
                     check.close();
                     lifeChecks.remove(name, check);
-                    endedAsync(name, process, code);
+                    handleExit(name, process, code);
                 });
     }
 
@@ -352,21 +352,21 @@ public final class Supervisor implements AutoCloseable {
      * Cleans up after a process and then notes its end. The scripts for that may take minutes.
      * Meanwhile the module still counts as running, and commands for other modules are answered.
      */
-    private void endedAsync(String name, SupervisedProcess process, int code) {
-        if (code == SupervisedProcess.HELD && otherIsWatched(name, process)) {
+    private void handleExit(String name, SupervisedProcess process, int code) {
+        if (code == SupervisedProcess.HELD && adoptLockHolder(name, process)) {
             return;
         }
         try {
-            if (isDead(name, process, code)) {
+            if (beginCleanup(name, process, code)) {
                 clean(name, process.death(code));
                 process.awaitEndOfSilence();
             }
         } finally {
-            gone(name, process, code);
+            unregister(name, process, code);
         }
     }
 
-    private synchronized void gone(String name, SupervisedProcess process, int code) {
+    private synchronized void unregister(String name, SupervisedProcess process, int code) {
         if (running.get(name) != process) {
             return;
         }
@@ -381,15 +381,15 @@ public final class Supervisor implements AutoCloseable {
     }
 
     /** Watches the process that runs already, when a new one ended because it found that one. */
-    private synchronized boolean otherIsWatched(String name, SupervisedProcess process) {
+    private synchronized boolean adoptLockHolder(String name, SupervisedProcess process) {
         try {
-            SupervisedProcess.Noted other = SupervisedProcess.holder(home.module(name));
+            SupervisedProcess.Recorded other = SupervisedProcess.lockHolder(home.module(name));
             if (other == null || other.running() == null || running.get(name) != process) {
                 return false;
             }
             LOG.log(ERROR, "another process of the module {0} runs: adopted", name);
             watch(name, other.running());
-            other.running().note();
+            other.running().writeRecord();
             return true;
         } catch (IOException e) {
             LOG.log(ERROR, "the lock of the module " + name, e);
@@ -397,7 +397,7 @@ public final class Supervisor implements AutoCloseable {
         }
     }
 
-    private synchronized boolean isDead(String name, SupervisedProcess process, int code) {
+    private synchronized boolean beginCleanup(String name, SupervisedProcess process, int code) {
         boolean ours = running.get(name) == process;
         boolean dead = ours && (code != SupervisedProcess.IN_ORDER || process.isForced());
         if (dead) {
@@ -423,16 +423,17 @@ public final class Supervisor implements AutoCloseable {
         }
         if (code == SupervisedProcess.IN_ORDER || code == SupervisedProcess.BY_FORCE) {
             SupervisedProcess.forget(home.module(name));
-            pauses.forget(name);
+            backoff.forget(name);
             restarting.remove(name);
         } else if (!closing) {
-            restartIn(pauses.next(name, since), name);
+            restartIn(backoff.next(name, since), name);
         }
     }
 
     private void restartIn(Duration pause, String name) {
         restarting.add(name);
-        Future<?> _ = later.schedule(() -> restart(name), pause.toMillis(), TimeUnit.MILLISECONDS);
+        Future<?> _ =
+                scheduler.schedule(() -> restart(name), pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private synchronized void restart(String name) {
@@ -443,7 +444,7 @@ public final class Supervisor implements AutoCloseable {
             }
         } catch (IOException | CommandFailed | RuntimeException e) {
             LOG.log(ERROR, "module {0} does not restart: {1}", name, e);
-            restartIn(pauses.next(name, Instant.now()), name);
+            restartIn(backoff.next(name, Instant.now()), name);
         }
     }
 
@@ -451,6 +452,6 @@ public final class Supervisor implements AutoCloseable {
     @Override
     public synchronized void close() {
         closing = true;
-        later.shutdownNow();
+        scheduler.shutdownNow();
     }
 }

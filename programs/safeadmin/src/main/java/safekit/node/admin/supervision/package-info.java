@@ -5,7 +5,7 @@
  *   <li>{@link safekit.node.admin.supervision.Supervisor}: starts, watches, restarts and adopts
  *       them; {@link safekit.node.admin.supervision.SupervisedProcess}: one of them; {@link
  *       safekit.node.admin.supervision.Launcher}: how it is started.
- *   <li>{@code LifeCheck}: notices when one hangs; {@code RestartPauses}: when a dead one starts
+ *   <li>{@code LifeCheck}: notices when one hangs; {@code RestartBackoff}: when a dead one starts
  *       again.
  *   <li>{@link safekit.node.admin.supervision.ModuleCalls}, {@link
  *       safekit.node.admin.supervision.ModuleStates}: what they are asked.

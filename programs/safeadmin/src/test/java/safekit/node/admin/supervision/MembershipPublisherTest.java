@@ -24,7 +24,7 @@ class MembershipPublisherTest {
     @Test
     void a_hang_before_the_first_answer_is_reported_until_the_process_answers() {
         assertNotResponding(sight.unanswered("db"), "WAIT Transient");
-        sight.isSilent("db", System.nanoTime(), false);
+        sight.markUnresponsive("db", System.nanoTime(), false);
         assertNotResponding(sight.conditions().getOrDefault("db", ""), "WAIT Transient");
         sight.answered("db", ANSWER);
         assertThat(sight.conditions()).containsEntry("db", REPORT);
@@ -32,7 +32,7 @@ class MembershipPublisherTest {
 
     @Test
     void a_kill_before_the_first_answer_is_reported() {
-        sight.isSilent("db", System.nanoTime(), true);
+        sight.markUnresponsive("db", System.nanoTime(), true);
         assertNotResponding(sight.conditions().getOrDefault("db", ""), "WAIT NotReady");
     }
 

@@ -9,10 +9,10 @@ import java.util.TreeMap;
  * Decides how long safeadmin waits before it restarts a module that died: longer each time, until
  * the module has run for a while.
  */
-final class RestartPauses {
+final class RestartBackoff {
     private static final Duration FIRST = Duration.ofMillis(200);
     private static final Duration LONGEST = Duration.ofSeconds(30);
-    private static final Duration CALM = Duration.ofMinutes(10);
+    private static final Duration RESET_AFTER = Duration.ofMinutes(10);
 
     private final Map<String, Duration> last = new TreeMap<>();
 
@@ -23,8 +23,8 @@ final class RestartPauses {
      */
     Duration next(String name, Instant since) {
         Duration before = last.get(name);
-        boolean calm = Duration.between(since, Instant.now()).compareTo(CALM) > 0;
-        Duration pause = before == null || calm ? FIRST : before.multipliedBy(2);
+        boolean stable = Duration.between(since, Instant.now()).compareTo(RESET_AFTER) > 0;
+        Duration pause = before == null || stable ? FIRST : before.multipliedBy(2);
         pause = pause.compareTo(LONGEST) > 0 ? LONGEST : pause;
         last.put(name, pause);
         return pause;
