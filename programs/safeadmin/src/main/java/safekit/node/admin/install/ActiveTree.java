@@ -86,7 +86,7 @@ final class ActiveTree {
         Files.move(directory, used(number), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Deletes the former directories, because nothing runs any more that was started in them. */
+    /** Deletes the previous directories, once no program that was started in them is running. */
     void forget() throws IOException {
         for (int number = 1; Files.exists(used(number)); number++) {
             FileTree.delete(used(number));

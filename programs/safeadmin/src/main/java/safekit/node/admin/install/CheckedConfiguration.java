@@ -134,10 +134,7 @@ public record CheckedConfiguration(@Nullable ModuleConfig config, List<Finding> 
                 config, Stream.concat(findings.stream(), more.stream()).toList());
     }
 
-    /**
-     * Tries the rules for the traffic of a farm in the kernel, so that an error is found now and
-     * not when the module starts.
-     */
+    /** Tries a farm's traffic rules in the kernel, to find errors before the module starts. */
     private static List<Finding> traffic(
             String file, ModuleConfig config, int id, ModuleHome module, Cluster cluster) {
         Findings findings = new Findings(file);
@@ -201,10 +198,7 @@ public record CheckedConfiguration(@Nullable ModuleConfig config, List<Finding> 
         return false;
     }
 
-    /**
-     * Refuses a checker for a web service when the certificates are missing by which it could trust
-     * that service.
-     */
+    /** Refuses a checker of a remote web service if the CA certificates are missing. */
     private static List<Finding> certificates(String file, ModuleConfig config, Home home) {
         Findings findings = new Findings(file);
         for (Checker checker : config.checkers()) {

@@ -22,10 +22,7 @@ import safekit.linux.file.FileTree;
  * @param date latest change of a file in seconds since 1970
  */
 public record ConfigSignature(String hex, long date) {
-    /**
-     * Stands in the first lines of files that {@code safekit config} writes beside the scripts. The
-     * signature leaves them out, because the user has not written them.
-     */
+    /** The header of files that {@code safekit config} generates. The signature excludes them. */
     static final String WRITTEN = "# Written by safekit config: ";
 
     private static final String COMPLETE = "conf/safeconf.xml";
@@ -64,10 +61,7 @@ public record ConfigSignature(String hex, long date) {
         }
     }
 
-    /**
-     * The hash of a file. It is read in pieces, because a module may have programs that are larger
-     * than the memory of safeadmin.
-     */
+    /** The hash of a file. It is streamed, because it may be larger than safeadmin's memory. */
     static byte[] content(Path file) throws IOException {
         MessageDigest digest = sha256();
         Files.copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));

@@ -25,7 +25,7 @@ public record ConfigVersions(Home home, Modules modules) {
     private static final String OFFER = "offer";
 
     /**
-     * A configuration of which this node does not know yet whether all nodes get it.
+     * A delivered configuration that is not yet known to be committed on all nodes.
      *
      * @param number of the version; 0 from a node of an older release, which does not number them
      * @param sender the coordinating node; empty when it is this one
@@ -99,13 +99,13 @@ public record ConfigVersions(Home home, Modules modules) {
         return !active.isEmpty() && !active.equals(offer.before());
     }
 
-    /** Whether only other nodes know what became of an offer. */
+    /** Whether the outcome of an offer must be learned from other nodes. */
     boolean isInDoubt(String module) throws IOException {
         Offer offer = offer(module);
         return offer != null && offer.number() != 0;
     }
 
-    /** The offer whose end this node does not know; null when there is none. */
+    /** The undecided offer; null if there is none. */
     public @Nullable Offer offer(String module) throws IOException {
         Map<String, String> values = read(module, OFFER);
         return values.isEmpty()
@@ -137,9 +137,9 @@ public record ConfigVersions(Home home, Modules modules) {
     }
 
     /**
-     * Keeps the files that administrators edit as the content of the offer.
+     * Stores the edited files as the offer's content.
      *
-     * @param environment of the command. What this or the active configuration uses of it is kept
+     * @param environment the command's; only the variables that the module uses are stored
      */
     public void fill(String module, Map<String, String> environment) throws IOException {
         Offer offer = offer(module);
@@ -158,10 +158,7 @@ public record ConfigVersions(Home home, Modules modules) {
         }
     }
 
-    /**
-     * The variables for the configuration before the offer: those of the version, and where that is
-     * not known, those that came with the offer.
-     */
+    /** The variables for a rollback: the committed version's, with the offer's as a fallback. */
     public Map<String, String> formerVariables(String module) throws IOException {
         var all = new HashMap<>(variables(module, number(read(module, OFFER))).values());
         all.putAll(variables(module, number(read(module, VERSION))).values());
@@ -205,27 +202,23 @@ public record ConfigVersions(Home home, Modules modules) {
         drop(module);
     }
 
-    /** Forgets the offer, and the content of all but the version. */
+    /** Deletes the offer, and all content except that of the committed version. */
     public void drop(String module) throws IOException {
         Files.deleteIfExists(directory(module).resolve(OFFER));
         retain(module, Long.toString(number(read(module, VERSION))));
     }
 
-    /**
-     * Forgets the offer, because the administrator of this node has overridden it. It is not
-     * applied here again, and no other node gets it from here.
-     */
+    /** Discards an offer that was overridden locally, so it is neither reapplied nor passed on. */
     public void overrule(String module) throws IOException {
         keep(module);
         retain(module, "-");
     }
 
     /**
-     * Called after the administrator of this node has configured the module locally, or removed it.
-     * If that is another configuration than the version, no node gets the version from here, and
-     * this node gets none of those that there are now.
+     * Called after a local configuration or removal. If the result differs from the stored version,
+     * this node stops offering that version, and ignores all versions that exist so far.
      *
-     * @param greatest the greatest number that the other nodes tell
+     * @param greatest the highest version number that the other nodes report
      */
     public void decidedHere(String module, long greatest) throws IOException {
         Map<String, String> values = read(module, VERSION);
@@ -244,10 +237,7 @@ public record ConfigVersions(Home home, Modules modules) {
         }
     }
 
-    /**
-     * Whether other nodes can get the module's version from here. When the administrator of this
-     * node has gone back to another configuration since, nobody else gets it.
-     */
+    /** Whether other nodes can fetch the version; not once it was replaced locally. */
     private boolean isAvailable(String module) throws IOException {
         Map<String, String> values = read(module, VERSION);
         ModuleHome here = home.module(module);

@@ -28,26 +28,17 @@ import safekit.node.home.ModuleHome;
 import safekit.node.local.Reporter;
 
 /**
- * Does {@code config}, {@code confcheck}, {@code confinfo} and {@code deconfig}. The caller makes
- * sure that only one of them runs at a time, and that the module is stopped or can take over the
- * change.
+ * Implements {@code config}, {@code confcheck}, {@code confinfo} and {@code deconfig}. The caller
+ * serializes them, and ensures that the module is stopped or can apply the change.
  */
 public record Configuration(Home home, Modules modules) {
-    /**
-     * A module that may be running on the active configuration while {@code config} replaces it.
-     */
+    /** A module that is running while {@code config} replaces its active configuration. */
     public interface User {
 
-        /**
-         * Refuses the next configuration, with every reason, when it cannot be taken over. Nothing
-         * has changed yet.
-         */
+        /** Fails with all reasons if the module cannot apply it. Nothing has changed yet. */
         void admit(ModuleHome module, ModuleConfig next) throws IOException, CommandFailed;
 
-        /**
-         * Takes over the configuration that is active now. When this fails, the former one becomes
-         * active again.
-         */
+        /** Applies the new active configuration. A failure rolls back to the previous one. */
         void reconfigure() throws IOException, CommandFailed;
     }
 
@@ -57,10 +48,10 @@ public record Configuration(Home home, Modules modules) {
     }
 
     /**
-     * Makes the configuration that administrators edit the active one. After an error the former
-     * one stays.
+     * Activates the edited configuration. After an error the previous one stays.
      *
-     * @param environment of the caller, for macros
+     * @param environment the caller's, for macros
+     * @param running null if the module is stopped
      */
     public void config(
             String name,
@@ -175,10 +166,7 @@ public record Configuration(Home home, Modules modules) {
         disabledServices(config).forEach(reporter::step);
     }
 
-    /**
-     * Deletes what former configurations left for programs that were still running. Call it when
-     * the module starts.
-     */
+    /** At a module's start, deletes old configurations that were kept for running programs. */
     public static void forgetFormer(ModuleHome module) throws IOException {
         new ActiveTree(module).forget();
     }
@@ -212,7 +200,7 @@ public record Configuration(Home home, Modules modules) {
         return finding.errorText() + "\n" + finding.text().indent(4).stripTrailing();
     }
 
-    /** What can be read of the configuration that administrators edit; null when nothing can. */
+    /** The edited configuration, even if it is invalid; null if it cannot be parsed. */
     public static @Nullable ModuleConfig readable(
             ModuleHome module, Map<String, String> environment) throws IOException {
         Path file = module.userconfig();

@@ -19,8 +19,8 @@ import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 
 /**
- * The configuration of a module that another node has sent. It takes the place of the one that
- * administrators edit here, which is kept until all nodes have applied the new one.
+ * A module configuration from another node. It replaces the edited files, which are kept for a
+ * rollback until all nodes have applied it.
  */
 public record Delivery(Modules modules, ModuleHome module) {
     /** The largest package in bytes. */
@@ -115,8 +115,8 @@ public record Delivery(Modules modules, ModuleHome module) {
     }
 
     /**
-     * Makes sure that the former files are those of the active configuration, because an undo
-     * applies them. They are not when somebody had edited here what has now come.
+     * Resets the rollback copy to the active configuration. They differ if the delivered changes
+     * had also been made here without being applied.
      */
     public void prepareWayBack() throws IOException {
         String active = active();
@@ -158,10 +158,7 @@ public record Delivery(Modules modules, ModuleHome module) {
         FileTree.delete(former());
     }
 
-    /**
-     * Ends a delivery of which nobody speaks any more: when the new configuration was applied it
-     * stays, else the former one comes back.
-     */
+    /** Ends an abandoned delivery: it is committed if it was applied, and else rolled back. */
     public void settle() throws IOException {
         if (!Files.exists(former())) {
             return;
@@ -177,7 +174,7 @@ public record Delivery(Modules modules, ModuleHome module) {
         }
     }
 
-    /** Settles what was not finished when safeadmin died, and has no number to ask others for. */
+    /** After a crash, ends the deliveries that have no version number to ask other nodes about. */
     public static void settleAll(Home home, Modules modules, ConfigVersions versions)
             throws IOException {
         for (Path file : OptionalFiles.list(home.safe().resolve("modules"), ".*" + FORMER)) {

@@ -30,10 +30,7 @@ public final class FreedDirectories {
                 : config.directories().stream().map(each -> Path.of(each.directory())).toList();
     }
 
-    /**
-     * Removes the protection of the directories. Before that it writes to the disk that the extent
-     * logs do not tell all changes any more, so that the next resync compares everything.
-     */
+    /** Lifts the write protection, after {@link #distrust} has invalidated the extent logs. */
     public static void open(ModuleHome module, List<Path> directories) throws IOException {
         if (!directories.isEmpty()) {
             distrust(module);
@@ -41,10 +38,7 @@ public final class FreedDirectories {
         }
     }
 
-    /**
-     * Writes to the disk that anybody may have changed the data. So the next resync compares
-     * everything.
-     */
+    /** Records that the data may have unlogged changes, so the next resync compares everything. */
     public static void distrust(ModuleHome module) throws IOException {
         if (Files.exists(module.generationSlots())) {
             try (var file =

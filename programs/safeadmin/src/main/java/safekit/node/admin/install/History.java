@@ -43,7 +43,7 @@ public final class History {
         directory = home.safe().resolve("modules").resolve(Modules.LAST_CONFIGURATIONS);
     }
 
-    /** Keeps the files that are edited, because they were applied. */
+    /** Adds the edited files to the history. */
     public void keep(ModuleHome module, String author) throws IOException {
         LocalDateTime date = LocalDateTime.now(ZoneId.systemDefault());
         Path file = file(module, date);
@@ -59,9 +59,7 @@ public final class History {
         }
     }
 
-    /**
-     * Writes the configuration that is in effect to a {@code .safe} file, without unapplied edits.
-     */
+    /** Packs the active configuration, without unapplied edits, into a {@code .safe} file. */
     public static void packActive(ModuleHome module, Path archive) throws IOException {
         Path draft = FileTree.createPrivateDirectory(archive.resolveSibling("draft"));
         try {
@@ -137,8 +135,8 @@ public final class History {
     }
 
     /**
-     * Puts an earlier configuration in place of the one that is edited. The key stays, and nothing
-     * is applied. What was edited and not applied is kept beside the others first.
+     * Replaces the edited files, except the key, with an earlier configuration. Applies nothing.
+     * Unapplied edits are first saved in the history.
      */
     public void restore(ModuleHome module, String date, String author)
             throws IOException, CommandFailed {

@@ -262,10 +262,7 @@ final class ModuleArchive {
         }
     }
 
-    /**
-     * Finds out whether somebody has packed the module's folder instead of its content. Then
-     * everything is one level too deep.
-     */
+    /** A hint for an archive that holds the module's folder instead of its content; else empty. */
     private static String inFolder(Path directory) throws IOException {
         for (Path file : FileTree.files(directory)) {
             Path name = directory.relativize(file);

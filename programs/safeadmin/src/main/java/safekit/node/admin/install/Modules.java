@@ -118,9 +118,9 @@ public record Modules(Home home) {
     }
 
     /**
-     * What can be read of the active configuration; null when nothing can. It may not be usable as
-     * a whole, for example when a newer version has written it. This is for work that must go on
-     * all the same: protecting data, cleaning up, other modules.
+     * The active configuration even if it is invalid, such as that of a newer version; null if it
+     * is unreadable. For work that must go on: write protection, cleanup and checks of other
+     * modules.
      */
     public @Nullable ModuleConfig readable(String name) {
         try {

@@ -15,9 +15,7 @@ import safekit.core.config.module.ModuleReader;
 import safekit.core.config.module.OtherModule;
 import safekit.node.home.Home;
 
-/**
- * Finds out, before a module exists, whether {@code config} would refuse to replicate a directory.
- */
+/** Checks, before a module exists, that {@code config} would accept a replicated directory. */
 public final class NewDirectory {
     private static final String SMALLEST_MIRROR =
             """

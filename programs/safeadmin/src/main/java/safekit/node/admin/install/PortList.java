@@ -15,9 +15,7 @@ public final class PortList {
 
     private PortList() {}
 
-    /**
-     * The ports of a module. Without a configuration they are those of a mirror with replication.
-     */
+    /** A module's ports. Without a configuration, those of a mirror with replication. */
     public static Ports of(int clusterPort, int moduleId, @Nullable ModuleConfig config) {
         List<Ports.Port> ports = new ArrayList<>();
         ports.add(new Ports.Port("safeadmin", "port", "UDP", clusterPort));

@@ -25,9 +25,8 @@ import safekit.node.script.Scripts;
 import safekit.replication.ReplicatedSubvolumes;
 
 /**
- * Checks what a module needs on its machine beside a right configuration. {@code safekit config}
- * does that, and so does each start, because directories are moved and scripts lose their
- * permissions in between.
+ * Checks what a module needs from its machine, at {@code safekit config} and again at each start,
+ * because directories can be moved and scripts can lose their permissions in between.
  */
 public final class Requirements {
     private Requirements() {}
@@ -50,10 +49,7 @@ public final class Requirements {
                         .formatted(defect.what(), module.name());
     }
 
-    /**
-     * Finds start scripts that exist but are not executable. They would be skipped, and the
-     * application would never run.
-     */
+    /** Finds start scripts that would be skipped silently because they are not executable. */
     static List<Finding> scripts(String file, ModuleConfig config, Path scripts) {
         Findings findings = new Findings(file);
         User user = config.user();
@@ -84,10 +80,7 @@ public final class Requirements {
         return null;
     }
 
-    /**
-     * Checks that this machine can replicate directories, that each of them exists, and that
-     * nothing is mounted below it.
-     */
+    /** Checks that replication works here, and each directory exists and has no mounts below. */
     static List<Finding> directories(String file, ModuleConfig config) throws IOException {
         Findings findings = new Findings(file);
         if (!config.directories().isEmpty()) {
@@ -171,10 +164,7 @@ public final class Requirements {
         }
     }
 
-    /**
-     * Checks that files in this directory can be replicated and used. A directory that the product
-     * has mounted was checked before.
-     */
+    /** Checks the directory's file system. If SafeKit has mounted it, that was done before. */
     private static void files(Findings findings, ReplicatedDirectory replicated, Path directory)
             throws IOException {
         Mount top = MountTable.read().top(directory);

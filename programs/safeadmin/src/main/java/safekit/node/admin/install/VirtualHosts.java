@@ -21,10 +21,7 @@ final class VirtualHosts {
 
     private VirtualHosts() {}
 
-    /**
-     * Writes the files. Those with a relative path go into {@code scripts}, the directory of the
-     * configuration to come.
-     */
+    /** Relative paths are resolved against {@code scripts}, the next configuration's directory. */
     static void write(Home home, ModuleHome module, ModuleConfig config, Path scripts)
             throws IOException, CommandFailed {
         VirtualHost virtual = config.vhost();
@@ -60,10 +57,7 @@ final class VirtualHosts {
         }
     }
 
-    /**
-     * Copies the library into this directory. The application has the library in use, and would
-     * crash when somebody copies another version of the product over the installed one.
-     */
+    /** The application loads a copy, because an upgrade overwriting its library would crash it. */
     private static Path ownCopy(Path library, Path directory) throws IOException {
         Path own = directory.resolve(LIBRARY);
         Path draft = own.resolveSibling(LIBRARY + ".new");

@@ -93,7 +93,7 @@ final class Wrappers {
         return config.mode() == Mode.MIRROR ? ModuleState.ALONE : ModuleState.UP;
     }
 
-    /** The first lines of both scripts: the environment, and a check that the module is stopped. */
+    /** Both scripts first set the environment and check that the module is stopped. */
     private String beginning() {
         var variables = new StringBuilder();
         environment.forEach(
@@ -107,10 +107,7 @@ final class Wrappers {
                 """;
     }
 
-    /**
-     * Lines that check whether the directories can be written. Data of a pair is protected while
-     * the module does not serve.
-     */
+    /** Lines that fail if a directory is write-protected, as a stopped mirror's data is. */
     private String writable() {
         List<ReplicatedDirectory> directories = config.directories();
         if (directories.isEmpty()) {

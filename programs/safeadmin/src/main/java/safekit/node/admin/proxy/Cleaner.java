@@ -2,15 +2,10 @@ package safekit.node.admin.proxy;
 
 import java.util.List;
 
-/**
- * Removes what a dead module process left: mounts, addresses, running scripts, rules in the kernel.
- */
+/** Removes the mounts, addresses, scripts and kernel rules that a dead module process left. */
 @FunctionalInterface
 public interface Cleaner {
-    /**
-     * Called when the process was killed but may still live. Takes away at once what nobody may use
-     * any more, and does not wait. {@link #clean} follows when the process has ended.
-     */
+    /** Cuts clients off from a killed process without waiting. {@link #clean} follows its exit. */
     default void cutOff(String module) {}
 
     /**

@@ -1,14 +1,14 @@
 package safekit.node.admin.proxy;
 
 /**
- * Speaks on the heartbeats of a configured module while no process of it runs, so that the peer
- * need not wait for silence. safeadmin calls it by one thread for each module.
+ * Sends the heartbeats of configured modules that have no process, so that their peers need not
+ * wait for a timeout. Calls for one module come from one thread at a time.
  */
 public interface HeartbeatProxies {
 
     /**
-     * Begins to stand in for the module, because no process of it runs. All incarnations up to this
-     * one are gone. It is called again when the configuration has changed.
+     * Starts the module's proxy, or restarts it after a configuration change. All incarnations up
+     * to this one are gone.
      */
     void begin(String module, long deadIncarnation);
 
@@ -18,7 +18,7 @@ public interface HeartbeatProxies {
      */
     default void protect(String module) {}
 
-    /** Ends standing in, because a process starts next or the module is no longer configured. */
+    /** Stops the proxy, because a process starts next or the module is no longer configured. */
     Handover end(String module);
 
     /**

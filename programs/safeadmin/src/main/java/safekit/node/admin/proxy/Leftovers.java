@@ -30,11 +30,11 @@ public final class Leftovers {
     private Leftovers() {}
 
     /**
-     * Kills the running script, aborts the connections of the mounts and removes the virtual
-     * addresses, so that no client notices the module any more. This also works while its process
-     * cannot be killed. It may be called again and again.
+     * Kills the running script, aborts the FUSE connections and removes the VIPs, so that no client
+     * reaches the module any more. It is idempotent, and works even if the process cannot be
+     * killed.
      *
-     * @return what could not be done, in plain words; empty when all is done
+     * @return a message for each step that failed
      */
     public static List<String> cutOff(ModuleHome home, ModuleConfig config, ModuleLog log) {
         var problems = new ArrayList<String>();
@@ -58,7 +58,7 @@ public final class Leftovers {
      * sets up the write protections. An error does not keep it from the next step.
      *
      * @param writeProtected whether the directories hold paired data, which nobody else may change
-     * @return what could not be done, in plain words; empty when all is clean
+     * @return a message for each step that failed
      */
     public static List<String> clean(
             ModuleHome home, ModuleConfig config, ModuleLog log, boolean writeProtected) {

@@ -22,18 +22,15 @@ import safekit.node.store.KeptValues;
 import safekit.node.store.ModuleLog;
 
 /**
- * Stands in for a module whose process does not run: it tells the peer so on each heartbeat, and
- * answers the peer's questions. One object stands in once, from {@link #start} to {@link #stop};
- * before and after that the ports are free. When the disk fails, it falls silent, which is safe.
+ * Reports on each heartbeat that a module has no process, and answers the peer's requests. An
+ * instance is used once, and holds the ports from {@link #start} to {@link #stop}. If the disk
+ * fails, it stops sending, which is safe.
  */
 public final class ModuleProxy {
     private static final System.Logger LOG = System.getLogger(ModuleProxy.class.getName());
     private static final int MAILBOX = 1024;
 
-    /**
-     * The lower bits of an incarnation. The first half of them counts runs of a process, the second
-     * half the times that safeadmin stood in.
-     */
+    /** An incarnation's low bits: low values count a process's runs, high ones count proxies. */
     private static final int RUN_MASK = 0xffff;
 
     private static final int FIRST_PROXY_RUN = 0x8000;
@@ -47,13 +44,10 @@ public final class ModuleProxy {
     private volatile HeartbeatProxy.State state;
     private volatile boolean stopped;
 
-    /**
-     * When a heartbeat of the peer was last understood; before the first, when standing in began.
-     * Only for the thread.
-     */
+    /** The time of the last valid heartbeat, or of the start. Only for the proxy's thread. */
     private long lastHeartbeatAt = BootClock.nanos();
 
-    /** Whether the log can still be told why the peer is not understood. That happens once. */
+    /** Why the peer's heartbeats are rejected is logged only once. */
     private boolean mayLogRefusal = true;
 
     private ModuleProxy(
@@ -86,12 +80,11 @@ public final class ModuleProxy {
     }
 
     /**
-     * Begins to stand in. The module's process must be gone.
+     * Starts a proxy. The module's process must be gone.
      *
      * @param deadIncarnation incarnation of the last process; 0 when none ran yet
      * @param anchorHolds whether the directories carry the generation record's anchor
-     * @param reservedNanos {@link #reservedNanos} of the last object that stood in; 0 when there
-     *     was none
+     * @param reservedNanos {@link #reservedNanos} of the previous proxy; 0 if there was none
      */
     public static ModuleProxy start(
             ModuleSetup setup, long deadIncarnation, boolean anchorHolds, long reservedNanos)
@@ -102,9 +95,8 @@ public final class ModuleProxy {
     }
 
     /**
-     * The incarnation under which this object sends. It is above all of the dead process and below
-     * the next process. It was never used before, because the encryption of the heartbeats depends
-     * on that.
+     * Allocates the proxy's incarnation, above all of the dead process and below the next
+     * process's. It is never reused, because the encryption of the heartbeats depends on that.
      */
     private static long incarnation(ModuleSetup setup, long deadIncarnation) throws IOException {
         boolean none = deadIncarnation >>> 16 == 0;
@@ -128,10 +120,7 @@ public final class ModuleProxy {
         return (none ? incarnation >>> 16 : incarnation & RUN_MASK) << 31;
     }
 
-    /**
-     * Stops standing in. On return the ports are free and the file of the generation record is
-     * closed.
-     */
+    /** On return the ports are free and the generation record's file is closed. */
     public void stop() throws IOException, InterruptedException {
         stopped = true;
         boolean _ = mailbox.offer(() -> {});
@@ -140,9 +129,7 @@ public final class ModuleProxy {
         file.close();
     }
 
-    /**
-     * For so long this node has promised its peer to decide nothing. The next process keeps that.
-     */
+    /** How long this node has promised its peer to decide nothing. It binds the next process. */
     public long reservedNanos() {
         return state.reservedNanos(BootClock.nanos());
     }
@@ -184,7 +171,7 @@ public final class ModuleProxy {
         }
     }
 
-    /** Tells in the log why the peer is not understood, before somebody starts the module. */
+    /** Logs why the peer's heartbeats are rejected, before somebody starts the module. */
     private void logRefusal(Refusal refusal) {
         long silence = BootClock.nanos() - lastHeartbeatAt;
         if (mayLogRefusal && silence >= setup.settings().timeoutNanos()) {

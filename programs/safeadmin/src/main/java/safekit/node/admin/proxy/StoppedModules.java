@@ -32,17 +32,11 @@ import safekit.node.store.GenerationFile;
 import safekit.node.store.ModuleLog;
 import safekit.node.store.ResourceStore;
 
-/**
- * Cares for all mirror modules of this node whose processes do not run: it stands in for them on
- * the heartbeats, and cleans up after those that died. Thread-safe.
- */
+/** Runs the heartbeat proxies of stopped mirrors, and cleans up after crashes. Thread-safe. */
 public final class StoppedModules implements HeartbeatProxies, Cleaner {
     private static final System.Logger LOG = System.getLogger(StoppedModules.class.getName());
 
-    /**
-     * So much time the search for changes may take in all directories of a module, because its
-     * start waits.
-     */
+    /** Limits the search for changes in all directories of a module, because its start waits. */
     private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(2);
 
     private final Home home;
@@ -63,10 +57,7 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
         this.anchorHolds = anchorHolds;
     }
 
-    /**
-     * Stands in for this module. When that is not possible, the node is silent, and the peer waits
-     * for its timeout, which is safe.
-     */
+    /** If the proxy cannot start, the peer waits for its heartbeat timeout, which is safe. */
     @Override
     public synchronized void begin(String module, long deadIncarnation) {
         Handover before = stop(module);
@@ -107,7 +98,7 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
                 allProtected &= WriteProtection.raised(Path.of(directory.directory()));
             }
             if (!allProtected && paired(home.module(module), config)) {
-                // Protecting may change the generation record, which the running stand-in has open.
+                // Protecting may change the generation record, which the running proxy has open.
                 begin(module, deadIncarnation);
             }
         } catch (IOException e) {
@@ -198,7 +189,7 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
         }
         try {
             lookForChanges(files, open, written);
-        } catch (IOException broken) { // That is no reason to be silent on the heartbeats.
+        } catch (IOException broken) { // The proxy must start nevertheless.
             LOG.log(
                     System.Logger.Level.ERROR,
                     "{0}: changes are not told: {1}",
@@ -207,10 +198,7 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
         }
     }
 
-    /**
-     * Looks for changes that were made without a write protection. No log has them, so the next
-     * resync must compare everything.
-     */
+    /** Changes made without write protection are in no extent log, so they force a full resync. */
     private static void lookForChanges(ModuleHome files, List<Path> open, Instant written)
             throws IOException {
         if (open.isEmpty()) {
@@ -228,11 +216,7 @@ public final class StoppedModules implements HeartbeatProxies, Cleaner {
         }
     }
 
-    /**
-     * Whether the directories hold data of a pair, as {@link #paired} says. When the disk cannot
-     * tell, the data counts as that of a pair: an error must not keep an application or an address
-     * alive.
-     */
+    /** True on a disk error too: it must not abort the cleanup of the application and its VIPs. */
     private static boolean pairedOrUnknown(ModuleHome files, ModuleConfig config) {
         try {
             return paired(files, config);

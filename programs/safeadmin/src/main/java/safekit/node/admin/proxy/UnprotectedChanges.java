@@ -20,11 +20,10 @@ import safekit.core.ha.generation.Standing;
 import safekit.linux.concurrent.Deadline;
 
 /**
- * Finds changes that were made in the data of a pair while no write protection protected it:
- * between the start of the machine and that of safeadmin, or after somebody unmounted the write
- * protection. It compares the change times of files. Directories come before their content, because
- * a program that begins to use its data usually makes or removes a file near the top. The search
- * has a time limit, so that a huge tree delays no start.
+ * Finds changes to replicated data, by ctime, from a time without write protection: between boot
+ * and the start of safeadmin, or after a manual unmount. The search is breadth-first, because a
+ * starting program usually creates or removes a file near the top. It has a timeout, so that a huge
+ * tree does not delay the start.
  */
 final class UnprotectedChanges {
     /**

@@ -7,9 +7,8 @@ import safekit.linux.file.DurableFile;
 import safekit.linux.sys.ProcFile;
 
 /**
- * A file by which safeadmin knows whether the machine was started since the last start of
- * safeadmin. It names the boot of the kernel, and that of the container by the start time of
- * process 1.
+ * A file that shows whether the machine has rebooted since safeadmin last started. It holds the
+ * kernel's boot id and, for containers, the start time of process 1.
  */
 public record BootMark(Path file) {
     private static final int START_TIME = 19;

@@ -21,10 +21,9 @@ import safekit.node.home.ModuleHome;
 import safekit.node.store.ExitCode;
 
 /**
- * Starts modules without an order of an administrator: those that start with the machine, each
- * after its {@code boot_delay}, and those that ran when safeadmin ended while the machine went on.
- * Each is tried again until it runs. A file for each module that still has to start is on the disk,
- * in case safeadmin dies meanwhile. Thread-safe.
+ * Starts modules automatically: at boot, each after its {@code boot_delay}, and after a restart of
+ * safeadmin, those that were running. A start is retried until it succeeds. Each pending start has
+ * a file, in case safeadmin crashes meanwhile. Thread-safe.
  */
 public final class BootStarts {
     private static final System.Logger LOG = System.getLogger(BootStarts.class.getName());
@@ -37,7 +36,7 @@ public final class BootStarts {
     private final ScheduledExecutorService scheduler;
     private final Consumer<String> beforeStart;
 
-    /** The modules that still have to start, each with its order. */
+    /** The command for each module that still has to start. */
     private final Map<String, ModuleCommand> pending = new TreeMap<>();
 
     /**
@@ -99,9 +98,8 @@ public final class BootStarts {
     }
 
     /**
-     * Notes which modules run, before safeadmin ends and stops them. Nobody ordered them to stop,
-     * so the next safeadmin starts them again. After a new start of the machine their boot setting
-     * counts instead.
+     * Records the running modules before safeadmin stops them, so that the next safeadmin restarts
+     * them. After a reboot, their boot setting applies instead.
      */
     public synchronized void noteRunning() {
         for (String name : supervisor.wanted()) {
@@ -141,9 +139,7 @@ public final class BootStarts {
         Files.deleteIfExists(file(module));
     }
 
-    /**
-     * Keeps all configured modules from starting by themselves, as {@link #cancel} does for one.
-     */
+    /** Calls {@link #cancel} for all configured modules. */
     public void cancelAll() throws IOException {
         for (String name : modules.configured()) {
             try {
@@ -154,10 +150,7 @@ public final class BootStarts {
         }
     }
 
-    /**
-     * Starts the module, and tries again later when that fails. A full disk or another command on
-     * the module can last for long.
-     */
+    /** A failed start is retried, because a full disk or another command can block it for long. */
     private void start(String name) {
         if (awaits(name)) {
             prepare(name);

@@ -18,10 +18,7 @@ import safekit.node.setup.ActiveConfig;
 /** Starts the process of a module for the {@link Supervisor}. */
 @FunctionalInterface
 public interface Launcher {
-    /**
-     * Starts a process with these arguments. It gets a session of its own, so that it does not get
-     * the signals to safeadmin's group and goes on when safeadmin ends.
-     */
+    /** Starts a process in a new session, so it outlives safeadmin and its group's signals. */
     Process launch(ModuleHome module, List<String> arguments) throws IOException;
 
     /**
@@ -51,7 +48,7 @@ public interface Launcher {
         try {
             return ActiveConfig.read(module).rfs() != null;
         } catch (IOException unusable) {
-            return true; // The process tells in the module's log what is wrong.
+            return true; // The process logs the error itself.
         }
     }
 
@@ -91,10 +88,7 @@ public interface Launcher {
         return words;
     }
 
-    /**
-     * Returns a launcher that starts this command with the arguments behind it. Its output goes to
-     * SAFEUSERVAR/process.out.
-     */
+    /** Runs this command followed by the arguments, with its output in SAFEUSERVAR/process.out. */
     static Launcher command(List<String> command) {
         return (module, arguments) -> {
             List<String> words = new ArrayList<>(List.of("setsid"));

@@ -15,11 +15,10 @@ import safekit.node.home.ModuleHome;
 import safekit.node.local.LocalConnection;
 
 /**
- * Asks a module process again and again whether it lives, and has it killed when it has not
- * answered for too long. With each question it tells the process what is known of the cluster, and
- * it asks at once when that changes. A new process is waited for as long as its start makes
- * progress, and may go without progress ten times as long. An adopted process that accepts
- * connections does not count as new.
+ * Polls a module process, and kills it if it stops answering. Each poll carries the cluster
+ * membership, and a change of it triggers a poll at once. A starting process is given time as long
+ * as it makes progress, and ten times the timeout without progress. An adopted process that accepts
+ * connections does not count as starting.
  */
 final class LifeCheck implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(LifeCheck.class.getName());

@@ -15,28 +15,23 @@ import safekit.core.diagnostics.status.Condition;
 import safekit.core.diagnostics.status.StaleState;
 
 /**
- * Connects the processes of modules with what safeadmin knows of the cluster. They are told which
- * nodes live, for the function {@code cluster()} of failover rules, and which cluster is applied.
- * They answer in which cluster they can be
+ * Tells the module processes which nodes are up, for {@code cluster()} in failover rules, and which
+ * cluster configuration is applied. They answer with the configuration that they can use
  * (docs/decisions/031-running-modules-change-the-cluster-together.md). Thread-safe.
  */
 public final class MembershipPublisher {
     private static final String UNKNOWN = "";
     private static final String CLUSTER = "cluster=";
 
-    /**
-     * For each module that runs: the thread that speaks with its process, and the cluster in which
-     * that can be.
-     */
+    /** For each running module, its polling thread and the cluster configuration it can use. */
     private final Map<String, Registration> processes = new ConcurrentHashMap<>();
 
     /** What the processes last said about their conditions. */
     private final Map<String, String> conditions = new ConcurrentHashMap<>();
 
     /**
-     * Gives the words that the process of a module is told about the cluster. Before anything is
-     * known, another node counts as living, so that no module begins to serve for lack of
-     * knowledge.
+     * The source of {@link #words}. Until the membership is known, another node counts as up, so
+     * that no module becomes active for lack of information.
      */
     private volatile Function<String, List<String>> words = _ -> List.of("up");
 
@@ -77,7 +72,7 @@ public final class MembershipPublisher {
         return words.apply(module);
     }
 
-    /** From now on this thread speaks with the process of the module. News wakes it. */
+    /** Registers the thread that polls the module's process. Each change unparks it. */
     void register(String module, Thread poller) {
         processes.put(module, new Registration(poller, UNKNOWN));
         refusals.remove(module);
@@ -215,7 +210,7 @@ public final class MembershipPublisher {
         }
     }
 
-    /** Wakes the threads, because there is something new to tell. */
+    /** Sends a changed membership to all processes now. */
     public void changed() {
         processes.values().forEach(registration -> LockSupport.unpark(registration.poller()));
     }

@@ -18,7 +18,7 @@ import safekit.node.home.Home;
 import safekit.node.local.LocalConnection;
 
 /**
- * Sends questions and orders to the processes of modules. Thread-safe.
+ * Sends requests to the module processes. Thread-safe.
  *
  * @param runs whether a process of the module runs
  */
@@ -33,10 +33,7 @@ public record ModuleCalls(Home home, Predicate<String> runs) {
         }
     }
 
-    /**
-     * Asks the process of a module. When it was just started and does not answer yet, this waits
-     * for it.
-     */
+    /** Like {@link #ask}, but waits for a process that was just started. */
     public int askPatiently(String name, Request request, Consumer<Output> sink)
             throws IOException, CommandFailed {
         try (LocalConnection connection = connect(name)) {
@@ -84,10 +81,7 @@ public record ModuleCalls(Home home, Predicate<String> runs) {
         }
     }
 
-    /**
-     * Connects to the module's process, and waits while it does not listen yet; null when no
-     * process runs.
-     */
+    /** Waits until the module's process accepts the connection; null if no process runs. */
     private @Nullable LocalConnection connect(String name) throws IOException {
         Deadline deadline = Deadline.after(STARTUP_TIMEOUT);
         while (runs.test(name)) {

@@ -13,23 +13,20 @@ import safekit.node.home.ModuleHome;
 import safekit.node.setup.ModuleSetup;
 import safekit.node.store.UserSetting;
 
-/**
- * What safeadmin needs to know of a module's active configuration and of the switches that
- * administrators set. Thread-safe.
- */
+/** Settings from a module's active configuration and administrators' switches. Thread-safe. */
 public record ModuleSettings(Modules modules, MembershipPublisher sight) {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
     /**
-     * For so long a process may leave safeadmin without an answer; then it is killed. That is half
-     * of the heartbeat timeout, so that its addresses and mounts are gone before the peer takes
-     * over (docs/decisions/050-a-slow-disk-is-no-hang.md).
+     * A process that does not answer for this long is killed. It is half the heartbeat timeout, so
+     * that its addresses and mounts are gone before the failover
+     * (docs/decisions/050-a-slow-disk-is-no-hang.md).
      */
     public Duration patience(String name) throws IOException {
         return timeout(name).dividedBy(2);
     }
 
-    /** The silence after which the module's peer counts as gone. */
+    /** The heartbeat timeout. */
     public Duration timeout(String name) throws IOException {
         Heart heart = heart(name);
         return heart == null ? DEFAULT_TIMEOUT : heart.timeout();
@@ -40,7 +37,7 @@ public record ModuleSettings(Modules modules, MembershipPublisher sight) {
         return heart != null && heart.arbiter() != null;
     }
 
-    /** What advice calls the other node of a mirror: its name, when that can be found out. */
+    /** The name of a mirror's other node for messages, or a placeholder if it is unknown. */
     public String peer(String name) {
         try {
             ModuleHome module = modules.required(name);
@@ -50,10 +47,7 @@ public record ModuleSettings(Modules modules, MembershipPublisher sight) {
         }
     }
 
-    /**
-     * After this time without a message that the module understands, it knows whether its peer says
-     * something else.
-     */
+    /** How long a module without valid heartbeats needs to detect an incompatible peer. */
     public Duration doubt(String name) throws IOException {
         Heart heart = heart(name);
         if (heart == null) {
@@ -68,10 +62,7 @@ public record ModuleSettings(Modules modules, MembershipPublisher sight) {
         return pulses.compareTo(third) < 0 ? pulses : third;
     }
 
-    /**
-     * Whether the module starts with the machine. The command {@code safekit boot} counts more than
-     * the configuration.
-     */
+    /** Whether the module starts at boot. {@code safekit boot} overrides the configuration. */
     public boolean startsAtBoot(ModuleHome module) throws IOException {
         return startsAtBoot(module, StartMark.of(module).isSet());
     }
@@ -89,10 +80,7 @@ public record ModuleSettings(Modules modules, MembershipPublisher sight) {
         return startsAtBoot(module, true);
     }
 
-    /**
-     * Forgets an earlier {@code safekit boot} when the new configuration says itself whether the
-     * module starts with the machine.
-     */
+    /** Discards an earlier {@code safekit boot} if the new configuration has a boot setting. */
     public void bootConfigured(ModuleHome module) throws IOException {
         if (boot(module) != BootSetting.IGNORE) {
             UserSetting.of(module, UserSetting.BOOT).forget();
@@ -104,10 +92,7 @@ public record ModuleSettings(Modules modules, MembershipPublisher sight) {
         return config == null ? BootSetting.IGNORE : config.service().boot();
     }
 
-    /**
-     * Whether failover is on. The command {@code safekit failover} counts more than the
-     * configuration.
-     */
+    /** Whether failover is on. {@code safekit failover} overrides the configuration. */
     public boolean failover(ModuleHome module) throws IOException {
         @Nullable Boolean set = UserSetting.of(module, UserSetting.FAILOVER).read();
         if (set != null) {

@@ -23,13 +23,13 @@ public record ModuleStates(Supervisor supervisor) {
             new DisplayState(ModuleState.WAIT, Substate.Transient);
     private static final String EPOCH = "epoch=";
 
-    /** By this word a process says that it will stop by itself and not start again. */
+    /** The flag of a process that will stop by itself and not restart. */
     static final String ENDS = "ends";
 
     private static final Duration POLL = Duration.ofMillis(200);
 
     /**
-     * What a module process answers to the question whether it lives.
+     * A module process's answer to a life check.
      *
      * @param phase of a mirror; null for other modules
      * @param consistent whether its data is that of one moment
@@ -43,9 +43,7 @@ public record ModuleStates(Supervisor supervisor) {
             boolean ends,
             long startEpoch) {}
 
-    /**
-     * Asks the module's process for a sign of life. Null when none runs or it does not answer yet.
-     */
+    /** Polls the module's process; null if none runs or it does not answer yet. */
     public @Nullable SignOfLife pulse(String module) throws IOException {
         StringBuilder text = new StringBuilder();
         Request request = Request.of("safeadmin", "pulse");
@@ -75,10 +73,7 @@ public record ModuleStates(Supervisor supervisor) {
         return word.startsWith(EPOCH) ? Long.parseLong(word.substring(EPOCH.length())) : 0;
     }
 
-    /**
-     * The state of a module: STOP NotReady when no process runs, WAIT Transient while a new process
-     * does not answer yet.
-     */
+    /** STOP NotReady without a process, and WAIT Transient until a new process answers. */
     public DisplayState of(String module) throws IOException {
         return shown(module).state();
     }
@@ -92,10 +87,7 @@ public record ModuleStates(Supervisor supervisor) {
         return new ModuleSight.Shown(supervisor.runs(module) ? BEGINNING : STOPPED, 0);
     }
 
-    /**
-     * Waits until the state is reached. Returns false when the caller has gone or the time is over.
-     * 0 seconds means no limit.
-     */
+    /** Waits for a state; false on a timeout or if the caller has gone. 0 seconds is no limit. */
     public boolean await(
             String module, Predicate<DisplayState> wanted, int seconds, Reporter reporter)
             throws IOException {

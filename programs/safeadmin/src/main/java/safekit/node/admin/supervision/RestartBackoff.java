@@ -5,10 +5,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Decides how long safeadmin waits before it restarts a module that died: longer each time, until
- * the module has run for a while.
- */
+/** Exponential backoff for restarting a crashed module. It is reset after a stable run. */
 final class RestartBackoff {
     private static final Duration FIRST = Duration.ofMillis(200);
     private static final Duration LONGEST = Duration.ofSeconds(30);

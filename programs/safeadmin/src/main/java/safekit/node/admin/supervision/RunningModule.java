@@ -19,7 +19,7 @@ import safekit.node.home.ModuleHome;
 import safekit.node.local.Reporter;
 import safekit.node.store.UserSetting;
 
-/** Lets a running module take over another configuration. */
+/** Applies a new configuration to a running module. */
 public record RunningModule(String name, Modules modules, ModuleCalls calls, Reporter reporter)
         implements Configuration.User {
     @Override

@@ -19,8 +19,8 @@ import safekit.node.home.ModuleHome;
 import safekit.node.store.ModuleLog;
 
 /**
- * Refuses to start a module that lacks something on this machine. safeadmin tries some starts again
- * and again, so the log of the module tells each reason only once. Not thread-safe.
+ * Refuses to start a module whose requirements this machine does not meet. Automatic starts are
+ * retried, so each reason is logged only once. Not thread-safe.
  */
 final class StartConditions {
     private final Map<String, String> logged = new TreeMap<>();

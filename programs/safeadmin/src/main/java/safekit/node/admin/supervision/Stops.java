@@ -11,9 +11,8 @@ import safekit.linux.concurrent.Poll;
 import safekit.node.local.Reporter;
 
 /**
- * Knows which modules are about to stop. The command {@code stop} returns before the application
- * has ended. So the next command waits here, instead of speaking to a process that is about to end.
- * Thread-safe.
+ * Lets a command wait for a stopping module, instead of addressing a process that is about to exit:
+ * {@code stop} returns before the application has ended. Thread-safe.
  */
 public final class Stops {
     private static final Duration POLL = Duration.ofMillis(50);
@@ -28,14 +27,13 @@ public final class Stops {
         this.states = states;
     }
 
-    /** Called when somebody orders the module to stop. Commands in {@link #awaitEnd} give up. */
+    /** Records a stop request, which cancels the commands in {@link #awaitEnd}. */
     public void ordered(String module) {
         stopRequests.merge(module, 1, Integer::sum);
     }
 
     /**
-     * Waits until the module has stopped, if it is stopping. Fails when the module is ordered to
-     * stop meanwhile, because the later order counts.
+     * Waits while the module is stopping. A further stop request takes precedence and fails this.
      *
      * @param command the command that waits, to be named to the user
      */
@@ -75,7 +73,7 @@ public final class Stops {
         }
     }
 
-    /** Whether the module stops by an order, or because it has decided to. */
+    /** Whether the module is stopping, on request or by itself. */
     private boolean isStopping(String module) throws IOException {
         SupervisedProcess process = supervisor.process(module);
         if (process == null) {

@@ -18,10 +18,9 @@ import safekit.node.store.ExitCode;
 import safekit.node.store.Incarnations;
 
 /**
- * A module process as safeadmin supervises it. This safeadmin has started it, or an earlier one.
- * The file {@code SAFEUSERVAR/process} says which process it is: its {@link ProcessIdentity}, then
- * its incarnation. The file that the process locks says the same, in case safeadmin died before it
- * could write the first one.
+ * A module process that this safeadmin or an earlier one has started. {@code SAFEUSERVAR/process}
+ * records its {@link ProcessIdentity} and its incarnation. The process writes the same to its lock
+ * file, in case safeadmin crashes before it has written that record.
  */
 public final class SupervisedProcess {
     /** A busy machine can keep a process from answering for so long. */
@@ -89,7 +88,7 @@ public final class SupervisedProcess {
         this.incarnation = incarnation;
     }
 
-    /** Writes down which process was just started. */
+    /** Records a process that was just started. */
     static SupervisedProcess started(ModuleHome module, Process child, long incarnation)
             throws IOException {
         ProcessIdentity identity = ProcessIdentity.of(child.pid());
@@ -102,21 +101,19 @@ public final class SupervisedProcess {
         return process;
     }
 
-    /**
-     * Stands for a process of an earlier safeadmin that died and that nobody has cleaned up after.
-     */
+    /** Represents a crashed process of an earlier safeadmin that still needs its cleanup. */
     static SupervisedProcess dead(ModuleHome module, long incarnation) {
         return new SupervisedProcess(module, null, null, null, incarnation);
     }
 
-    /** Writes down which process this is, for the next safeadmin. */
+    /** Records the process for the next safeadmin. */
     void writeRecord() throws IOException {
         ProcessIdentity alive = Objects.requireNonNull(identity, "a dead process is not noted");
         DurableFile.write(file(module), alive.print() + " " + incarnation + "\n");
     }
 
     /**
-     * What an earlier safeadmin wrote down.
+     * A process that an earlier safeadmin has recorded.
      *
      * @param running the process; null when it has ended
      */
@@ -136,9 +133,8 @@ public final class SupervisedProcess {
     }
 
     /**
-     * Finds the process that an earlier safeadmin started, as {@link #recorded} does. When no
-     * process runs, this also takes a new incarnation. A process that was started but not written
-     * down, and takes its lock only now, then finds the newer incarnation and does not begin.
+     * Like {@link #recorded}, but advances the incarnation if no process runs. An unrecorded
+     * process that takes its lock only now then sees the newer incarnation and exits.
      */
     static @Nullable Recorded adoptOrInvalidate(ModuleHome module) throws IOException {
         Recorded recorded = recorded(module);
@@ -150,7 +146,7 @@ public final class SupervisedProcess {
         return recorded(module);
     }
 
-    /** Whether a process of the module was written down that has died. */
+    /** Whether the recorded process has crashed. */
     static boolean diedUnsupervised(ModuleHome module) {
         try {
             Recorded recorded = adoptOrInvalidate(module);
@@ -188,7 +184,7 @@ public final class SupervisedProcess {
                 new SupervisedProcess(module, identity, handle, null, incarnation), incarnation);
     }
 
-    /** Removes what was written down, because no process runs and nothing is left to clean up. */
+    /** Removes the record, because no process runs and nothing is left to clean up. */
     static void forget(ModuleHome module) throws IOException {
         if (Files.exists(module.lock())) {
             Files.write(module.lock(), new byte[0]);
@@ -238,10 +234,7 @@ public final class SupervisedProcess {
         }
     }
 
-    /**
-     * Takes what the process says with each sign of life: whether it will stop by itself, for
-     * example after too many restarts.
-     */
+    /** Reported with each life check; true for example after too many restarts. */
     void setStopsByItself(boolean stops) {
         stopsByItself = stops;
     }
@@ -264,7 +257,7 @@ public final class SupervisedProcess {
         return progress != null && progress.advanced();
     }
 
-    /** Notes that the process will be killed because its start has made no progress for so long. */
+    /** Records that the process is killed because its start has made no progress. */
     void startHung(long millis) {
         hang = "was starting, made no progress for %d ms".formatted(millis);
     }
@@ -280,10 +273,7 @@ public final class SupervisedProcess {
         }
     }
 
-    /**
-     * Lines for the log of the module about how the process ended. Advice has a line of its own,
-     * because scripts look for the first one.
-     */
+    /** Log lines on how the process ended. Scripts look for the first, so advice is separate. */
     List<String> death(int code) {
         return advice == null ? List.of(cause(code)) : List.of(cause(code), advice);
     }
@@ -306,10 +296,7 @@ public final class SupervisedProcess {
                 : "the process of the module ended by itself with exit code " + code;
     }
 
-    /**
-     * Waits until the process is gone and returns its exit code. The kernel tells the end of a
-     * child. For a process of an earlier safeadmin this looks five times in a second.
-     */
+    /** Waits for the exit code. An adopted process is not our child, so it has to be polled. */
     int awaitEnd() {
         int code = child == null ? awaitAdopted() : child.onExit().join().exitValue();
         synchronized (ending) {

@@ -32,10 +32,9 @@ import safekit.node.order.ModuleStart;
 import safekit.node.store.Incarnations;
 
 /**
- * Starts the module processes of this node and looks after them. It notices at once when one dies,
- * cleans up and restarts it, with longer pauses each time. It kills processes that hang, and takes
- * over those that an earlier safeadmin started. All decisions are made one at a time, so most
- * methods are synchronized; questions to processes are not.
+ * Starts and supervises this node's module processes. It cleans up after a crash and restarts the
+ * process with a backoff, kills processes that hang, and adopts those of an earlier safeadmin.
+ * Decisions are serialized by this object's lock; requests to the processes do not hold it.
  */
 public final class Supervisor implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Supervisor.class.getName());
@@ -81,9 +80,8 @@ public final class Supervisor implements AutoCloseable {
     }
 
     /**
-     * Takes over what an earlier safeadmin left: processes that run, that died or that ended. After
-     * a new start of the machine there are none. Then {@link BootStarts} decides which modules
-     * start.
+     * Adopts the running, crashed and ended processes of an earlier safeadmin. After a reboot there
+     * are none, and {@link BootStarts} decides which modules start.
      */
     public synchronized void adopt(boolean newBoot) throws IOException {
         // Scripts of dead modules may take long, so the addresses of all of them go first.
@@ -129,7 +127,7 @@ public final class Supervisor implements AutoCloseable {
         return settings;
     }
 
-    /** The object that sends questions and orders to the processes of modules. */
+    /** Sends requests to the module processes. */
     public ModuleCalls questions() {
         return questions;
     }
@@ -191,9 +189,7 @@ public final class Supervisor implements AutoCloseable {
         }
     }
 
-    /**
-     * Starts the process. When it cannot be written down or watched, it is killed, and this fails.
-     */
+    /** Starts the process. If it cannot be recorded or watched, it is killed and this fails. */
     private void launch(ModuleStart start) throws IOException {
         ModuleHome module = start.module();
         Process child = launcher.launch(module, start.words());
@@ -222,10 +218,7 @@ public final class Supervisor implements AutoCloseable {
         }
     }
 
-    /**
-     * Whether no process is left that could be ordered to stop: none runs, or the last one is dead
-     * and cleaned up after. Then the module does not restart either.
-     */
+    /** Whether no live process is left to stop. If so, this also cancels the module's restart. */
     public synchronized boolean isStopped(String name) throws IOException {
         SupervisedProcess process = running.get(name);
         if (process == null) {
@@ -249,7 +242,7 @@ public final class Supervisor implements AutoCloseable {
     }
 
     /**
-     * Called when another cluster is in effect. Those who stand in for modules change to it.
+     * Restarts the heartbeat proxies with the new cluster configuration.
      *
      * @param applied false when there is no cluster any more
      */
@@ -380,7 +373,7 @@ public final class Supervisor implements AutoCloseable {
         }
     }
 
-    /** Watches the process that runs already, when a new one ended because it found that one. */
+    /** Adopts the process whose lock has made a new process exit. */
     private synchronized boolean adoptLockHolder(String name, SupervisedProcess process) {
         try {
             SupervisedProcess.Recorded other = SupervisedProcess.lockHolder(home.module(name));
