@@ -78,9 +78,8 @@ public record ProtectionCheck(Home home, Cluster cluster) {
                     .advise(found.correction());
         }
         if (cluster.key().bytes() == null) {
-            throw new CommandFailed(Code.CONFLICT, "an arbiter needs a cluster key")
-                    .because("the nodes authenticate their requests to the arbiter with it")
-                    .advise("create one with %s", "safekit cluster genkey");
+            throw needsKey(ARBITER)
+                    .because("the nodes authenticate their requests to the arbiter with it");
         }
     }
 
@@ -124,10 +123,9 @@ public record ProtectionCheck(Home home, Cluster cluster) {
         }
         if (cluster.key().bytes() == null) {
             if (feature != null) {
-                throw new CommandFailed(Code.CONFLICT, "fencing needs a cluster key")
+                throw needsKey(FENCING)
                         .because(
-                                "without it, this node cannot check that its peer supports fencing")
-                        .advise("create one with %s", "safekit cluster genkey");
+                                "without it, this node cannot check that its peer supports fencing");
             }
             return; // No node can be asked, and the protection that is being removed cannot work.
         }
@@ -262,7 +260,8 @@ public record ProtectionCheck(Home home, Cluster cluster) {
                         : fencing != null
                                 ? fencing.devices().stream().map(Fencing.Device::node).toList()
                                 : reached;
-        String arbiter = arbiter(change.next()) instanceof Arbiter named ? named.name() : "";
+        Arbiter next = arbiter(change.next());
+        String arbiter = next == null ? "" : next.name();
         List<String> candidates =
                 reached.stream()
                         .filter(n -> likely.contains(n) && (!kept.isEmpty() || !n.equals(arbiter)))
@@ -275,5 +274,10 @@ public record ProtectionCheck(Home home, Cluster cluster) {
 
     private List<String> others(List<String> nodes) {
         return nodes.stream().filter(node -> !node.equals(cluster.ownNode())).toList();
+    }
+
+    private static CommandFailed needsKey(String feature) {
+        return new CommandFailed(Code.CONFLICT, feature + " needs a cluster key")
+                .advise("create one with %s", "safekit cluster genkey");
     }
 }

@@ -41,7 +41,8 @@ final class AccountFacts {
         if (keys.isEmpty()) {
             return List.of(); // Without keys, getent would list the whole database.
         }
-        return SystemQuery.output(KEY_NOT_FOUND, List.of("getent", "--", database), List.copyOf(keys))
+        return SystemQuery.output(
+                        KEY_NOT_FOUND, List.of("getent", "--", database), List.copyOf(keys))
                 .lines()
                 .map(line -> line.split(":", -1))
                 .toList();

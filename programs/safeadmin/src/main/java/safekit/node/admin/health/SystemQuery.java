@@ -11,6 +11,7 @@ final class SystemQuery {
     /** Longer than the health check waits, so that a slow answer can still be cached. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
+    /** The exit code of a process that SIGKILL has ended. */
     private static final int KILLED = 137;
 
     private SystemQuery() {}

@@ -1,6 +1,7 @@
 package safekit.node.admin.health;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,8 +52,13 @@ final class VolumeFacts {
 
     /** The configured and the active NFS exports. */
     static String nfsExports() throws IOException {
-        String configured = OptionalFiles.text(Path.of("/etc/exports"));
-        return configured + "\n" + OptionalFiles.text(Path.of("/var/lib/nfs/etab")) + "\n";
+        var text = new StringBuilder();
+        for (Path file : List.of(Path.of("/etc/exports"), Path.of("/var/lib/nfs/etab"))) {
+            if (Files.isRegularFile(file)) {
+                text.append(OptionalFiles.text(file)).append('\n');
+            }
+        }
+        return text.toString();
     }
 
     /** The mount points in fstab that are this directory or lie above it. */

@@ -74,15 +74,16 @@ public record CheckedConfiguration(@Nullable ModuleConfig config, List<Finding> 
         byte[] content = Files.readAllBytes(module.userconfig());
         Path scripts = module.current().resolve("bin");
         CheckedConfiguration checked = draft(home, context, file, content, scripts, environment);
-        int id = modules.id(module);
-        if (checked.usable() instanceof ModuleConfig usable) {
-            checked = checked.with(traffic(file, usable, id, module, cluster));
+        ModuleConfig config = checked.usable();
+        if (config == null) {
+            return checked;
         }
-        if (checked.usable() instanceof ModuleConfig usable && usable.fencing() != null) {
-            checked = checked.with(FenceDevices.check(file, usable.fencing(), cluster.ownNode()));
+        checked = checked.with(traffic(file, config, modules.id(module), module, cluster));
+        if (checked.usable() != null && config.fencing() != null) {
+            checked = checked.with(FenceDevices.check(file, config.fencing(), cluster.ownNode()));
         }
-        if (checked.usable() instanceof ModuleConfig usable) {
-            checked = checked.with(new UnfencedStorage(modules).check(file, module.name(), usable));
+        if (checked.usable() != null) {
+            checked = checked.with(new UnfencedStorage(modules).check(file, module.name(), config));
         }
         return checked;
     }

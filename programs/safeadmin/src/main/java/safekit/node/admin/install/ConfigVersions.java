@@ -184,7 +184,7 @@ public record ConfigVersions(Home home, Modules modules) {
 
     /** The modules that have an offer. */
     public List<String> offered() throws IOException {
-        return OptionalFiles.list(home.var().resolve("editions"), "*").stream()
+        return OptionalFiles.listStrictly(home.var().resolve("editions"), "*").stream()
                 .filter(each -> Files.exists(each.resolve(OFFER)))
                 .map(each -> each.getFileName().toString())
                 .toList();
@@ -230,7 +230,7 @@ public record ConfigVersions(Home home, Modules modules) {
     }
 
     private void retain(String module, String number) throws IOException {
-        for (Path file : OptionalFiles.list(directory(module), "*.{safe,key,env}")) {
+        for (Path file : OptionalFiles.listStrictly(directory(module), "*.{safe,key,env}")) {
             if (!file.getFileName().toString().startsWith(number + ".")) {
                 Files.delete(file);
             }

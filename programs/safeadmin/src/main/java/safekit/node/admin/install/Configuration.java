@@ -34,7 +34,6 @@ import safekit.node.local.Reporter;
 public record Configuration(Home home, Modules modules) {
     /** A module that is running while {@code config} replaces its active configuration. */
     public interface User {
-
         /** Fails with all reasons if the module cannot apply it. Nothing has changed yet. */
         void admit(ModuleHome module, ModuleConfig next) throws IOException, CommandFailed;
 

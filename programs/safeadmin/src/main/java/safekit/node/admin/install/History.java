@@ -77,7 +77,7 @@ public final class History {
     /** The files of this module, the newest first. */
     private List<Path> files(ModuleHome module) throws IOException {
         String mine = Pattern.quote(module.name()) + "_" + DATE + "\\.safe";
-        return OptionalFiles.list(directory, "*").reversed().stream()
+        return OptionalFiles.listStrictly(directory, "*").reversed().stream()
                 .filter(file -> file.getFileName().toString().matches(mine))
                 .toList();
     }

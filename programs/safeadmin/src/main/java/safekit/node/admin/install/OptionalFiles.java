@@ -3,6 +3,7 @@ package safekit.node.admin.install;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,16 +16,23 @@ public final class OptionalFiles {
 
     /** The entries of a directory whose names match, sorted. */
     public static List<Path> list(Path directory, String glob) throws IOException {
-        if (!Files.isDirectory(directory)) {
+        return Files.isDirectory(directory) ? listStrictly(directory, glob) : List.of();
+    }
+
+    /** Like {@link #list}, but fails if another kind of file has the directory's name. */
+    static List<Path> listStrictly(Path directory, String glob) throws IOException {
+        if (!Files.exists(directory)) {
             return List.of();
         }
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, glob)) {
             return StreamSupport.stream(entries.spliterator(), false).sorted().toList();
+        } catch (DirectoryIteratorException e) {
+            throw e.getCause();
         }
     }
 
-    /** The text of a regular file. Bytes that are not UTF-8 are replaced. */
+    /** The text of a file. Bytes that are not UTF-8 are replaced. */
     public static String text(Path file) throws IOException {
-        return Files.isRegularFile(file) ? new String(Files.readAllBytes(file), UTF_8) : "";
+        return Files.exists(file) ? new String(Files.readAllBytes(file), UTF_8) : "";
     }
 }

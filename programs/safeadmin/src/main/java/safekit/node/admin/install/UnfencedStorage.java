@@ -1,6 +1,9 @@
 package safekit.node.admin.install;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +52,8 @@ public record UnfencedStorage(Modules modules) {
 
     private static List<String> of(ModuleConfig config) throws IOException {
         var storage = new SharedStorage(config);
-        String guest = storage.guestDefinition().orElse(null);
-        return storage.unfenced(guest == null ? "" : OptionalFiles.text(Path.of(guest)));
+        Path guest =
+                storage.guestDefinition().map(Path::of).filter(Files::isRegularFile).orElse(null);
+        return storage.unfenced(guest == null ? "" : new String(Files.readAllBytes(guest), UTF_8));
     }
 }

@@ -5,7 +5,6 @@ package safekit.node.admin.proxy;
  * wait for a timeout. Calls for one module come from one thread at a time.
  */
 public interface HeartbeatProxies {
-
     /**
      * Starts the module's proxy, or restarts it after a configuration change. All incarnations up
      * to this one are gone.

@@ -103,6 +103,7 @@ public record ModuleSettings(Modules modules, MembershipPublisher sight) {
     }
 
     private @Nullable Heart heart(String name) {
-        return modules.readable(name) instanceof ModuleConfig config ? config.heart() : null;
+        ModuleConfig config = modules.readable(name);
+        return config == null ? null : config.heart();
     }
 }

@@ -62,10 +62,14 @@ public final class SupervisedProcess {
     /** Whether the process said last that it will stop by itself and not start again. */
     private volatile boolean stopsByItself;
 
-    /** Why the process was killed as hung; null if it was not. */
-    private volatile @Nullable String hang;
+    /** For how many milliseconds its start had made no progress when it was killed; else 0. */
+    private volatile long stuckMillis;
 
-    private volatile @Nullable String advice;
+    /** For how many milliseconds the process had not answered when it was killed; else 0. */
+    private volatile long silentMillis;
+
+    /** The module's heartbeat timeout when the process was killed as unresponsive. */
+    private volatile Duration timeout = Duration.ZERO;
 
     private final @Nullable StartProgress progress;
 
@@ -259,31 +263,32 @@ public final class SupervisedProcess {
 
     /** Records that the process is killed because its start has made no progress. */
     void startHung(long millis) {
-        hang = "was starting, made no progress for %d ms".formatted(millis);
+        stuckMillis = millis;
     }
 
     /** Notes that the process will be killed because it has not answered for so long. */
     void hung(long millis, Duration heartbeatTimeout) {
-        hang = "did not answer for %d ms".formatted(millis);
-        if (millis < SHORT_MILLIS) {
-            advice =
-                    ("the heartbeat timeout of %dms is too short for this machine. Write timeout=\"30s\""
-                                    + " in userconfig.xml, then run safekit config -m %s")
-                            .formatted(heartbeatTimeout.toMillis(), module.name());
-        }
+        timeout = heartbeatTimeout;
+        silentMillis = millis;
     }
 
     /** Log lines on how the process ended. Scripts look for the first, so advice is separate. */
     List<String> death(int code) {
-        return advice == null ? List.of(cause(code)) : List.of(cause(code), advice);
+        boolean killedEarly = silentMillis > 0 && silentMillis < SHORT_MILLIS;
+        return killedEarly ? List.of(cause(code), tooShort()) : List.of(cause(code));
     }
 
     private String cause(int code) {
         if (drilled) {
             return "the process of the module was killed by a failover drill";
         }
-        if (hang != null) {
-            return "the process of the module " + hang + " and was killed";
+        if (stuckMillis > 0) {
+            return "the process of the module was starting, made no progress for %d ms and was killed"
+                    .formatted(stuckMillis);
+        }
+        if (silentMillis > 0) {
+            return "the process of the module did not answer for %d ms and was killed"
+                    .formatted(silentMillis);
         }
         if (forced || code == BY_FORCE) {
             return "the process of the module was ended by force, as ordered";
@@ -294,6 +299,12 @@ public final class SupervisedProcess {
         return code > SIGNALLED
                 ? "the process of the module was killed by signal " + (code - SIGNALLED)
                 : "the process of the module ended by itself with exit code " + code;
+    }
+
+    private String tooShort() {
+        return ("the heartbeat timeout of %dms is too short for this machine. Write timeout=\"30s\""
+                        + " in userconfig.xml, then run safekit config -m %s")
+                .formatted(timeout.toMillis(), module.name());
     }
 
     /** Waits for the exit code. An adopted process is not our child, so it has to be polled. */
