@@ -75,12 +75,7 @@ public final class DirectoryEntries {
     }
 
     public byte[] name() {
-        long start = buffer + position + NAME;
-        int length = 0;
-        while (Memory.byteAt(start + length) != 0) {
-            length++;
-        }
-        return Memory.bytesAt(start, length);
+        return Memory.stringAt(buffer + position + NAME);
     }
 
     /** Whether the entry is "." or "..". */

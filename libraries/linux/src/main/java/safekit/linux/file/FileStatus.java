@@ -50,10 +50,6 @@ public final class FileStatus {
         return (mode & TYPE) == 0100000;
     }
 
-    public boolean isSymlink() {
-        return (mode & TYPE) == 0120000;
-    }
-
     /** Nanoseconds since the epoch. */
     public long atime() {
         return atimeSeconds * 1_000_000_000 + atimeNanos;

@@ -52,11 +52,8 @@ final class HandleFormat {
             }
         }
         throw new IOException(
-                "file handles of type "
-                        + type
-                        + " with "
-                        + length
-                        + " bytes, expected those of ext4, xfs, btrfs or tmpfs");
+                "file handles of type %s with %s bytes, expected those of ext4, xfs, btrfs or tmpfs"
+                        .formatted(type, length));
     }
 
     /** Writes into the struct file_handle at this address how many bytes the kernel may fill. */

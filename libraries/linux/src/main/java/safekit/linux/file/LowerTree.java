@@ -4,9 +4,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntUnaryOperator;
+import safekit.linux.concurrent.Poll;
 import safekit.linux.sys.CallFailed;
 import safekit.linux.sys.Directories;
 import safekit.linux.sys.Errno;
@@ -108,7 +109,7 @@ public final class LowerTree implements Closeable {
         format.write(handle, inode, generation);
         int result = Directories.openHandle(top, handle, flags | OpenFlags.CLOSE_ON_EXEC);
         for (int i = 0; result == -Errno.ENOMEM && i < OPENINGS; i++) {
-            LockSupport.parkNanos(PAUSE_NS);
+            Poll.pause(Duration.ofNanos(PAUSE_NS));
             result = Directories.openHandle(top, handle, flags | OpenFlags.CLOSE_ON_EXEC);
         }
         return result;

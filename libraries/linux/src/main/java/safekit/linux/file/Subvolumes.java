@@ -65,10 +65,6 @@ public final class Subvolumes {
     }
 
     private static String text(long address) {
-        int length = 0;
-        while (Memory.byteAt(address + length) != 0) {
-            length++;
-        }
-        return new String(Memory.bytesAt(address, length), StandardCharsets.UTF_8);
+        return new String(Memory.stringAt(address), StandardCharsets.UTF_8);
     }
 }

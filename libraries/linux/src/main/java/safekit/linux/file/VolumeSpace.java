@@ -1,11 +1,9 @@
 package safekit.linux.file;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import safekit.linux.sys.AttributeCalls;
 import safekit.linux.sys.CallFailed;
-import safekit.linux.sys.Files;
 import safekit.linux.sys.Memory;
 import safekit.linux.sys.OpenFlags;
 import safekit.linux.sys.Scratch;
@@ -26,17 +24,8 @@ public record VolumeSpace(long totalBytes, long freeBytes, long totalInodes, lon
 
     /** Asks the file system that holds this path. Blocks as long as that file system does. */
     public static VolumeSpace of(Path path) throws IOException {
-        Scratch scratch = Scratch.mine();
-        byte[] name = path.toString().getBytes(StandardCharsets.UTF_8);
-        int flags = OpenFlags.PATH | OpenFlags.CLOSE_ON_EXEC;
-        int descriptor = Files.open(Files.NO_DIRECTORY, scratch.path(name), flags, 0);
-        if (descriptor < 0) {
-            throw new CallFailed(path + " cannot be opened", -descriptor);
-        }
-        try {
-            return of(descriptor, path);
-        } finally {
-            int _ = Files.close(descriptor);
+        try (var open = OpenFile.of(path, OpenFlags.PATH)) {
+            return of(open.descriptor(), path);
         }
     }
 

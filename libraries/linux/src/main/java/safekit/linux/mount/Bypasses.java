@@ -15,7 +15,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import safekit.linux.sys.OpenFlags;
-import safekit.linux.sys.Scratch;
 
 /**
  * Finds the ways in which processes can write to a directory beneath the mounts that we have put
@@ -75,13 +74,12 @@ public final class Bypasses {
             found.add(bypass(Kind.SECOND_MOUNT, path.toString(), List.of()));
         }
         String ownView = view(Path.of("/proc/self"));
-        processesByView()
-                .forEach(
-                        (view, processes) ->
-                                found.addAll(
-                                        view.equals(ownView)
-                                                ? search.openedBefore(own, processes)
-                                                : search.inOtherView(processes, ownPaths)));
+        for (var view : processesByView().entrySet()) {
+            found.addAll(
+                    view.getKey().equals(ownView)
+                            ? search.openedBefore(own, view.getValue())
+                            : search.inOtherView(view.getValue(), ownPaths));
+        }
         // If our mounts changed meanwhile, the directory may just have been uncovered on purpose.
         Mount top = MountTable.read().containing(directory);
         return volume.equals(top) ? List.of() : found;
@@ -192,13 +190,7 @@ public final class Bypasses {
         if (target == null) {
             return Optional.empty();
         }
-        long name = Scratch.mine().path(link.toString().getBytes(StandardCharsets.UTF_8));
-        int descriptor =
-                safekit.linux.sys.Files.open(
-                        safekit.linux.sys.Files.NO_DIRECTORY,
-                        name,
-                        OpenFlags.PATH | OpenFlags.CLOSE_ON_EXEC,
-                        0);
+        int descriptor = safekit.linux.sys.Files.open(link.toString(), OpenFlags.PATH);
         if (descriptor < 0) {
             return Optional.empty();
         }

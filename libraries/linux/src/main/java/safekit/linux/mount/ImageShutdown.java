@@ -1,6 +1,5 @@
 package safekit.linux.mount;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import safekit.linux.sys.CallFailed;
@@ -42,8 +41,7 @@ public final class ImageShutdown {
     }
 
     public static void main(String[] arguments) {
-        long name = Scratch.mine().path(arguments[0].getBytes(StandardCharsets.UTF_8));
-        int root = Files.open(Files.NO_DIRECTORY, name, OpenFlags.DIRECTORY, 0);
+        int root = Files.open(arguments[0], OpenFlags.DIRECTORY);
         int result = root < 0 ? root : syncAndShutDown(root);
         if (result < 0) {
             System.out.println(CallFailed.text(-result));

@@ -8,9 +8,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Poll;
 import safekit.linux.process.ProcessEntry;
 import safekit.linux.process.ProcessTable;
 import safekit.linux.process.Signals;
@@ -37,16 +38,16 @@ public final class ImageUsers {
      */
     public static List<ProcessEntry> kill(Mount image) throws IOException {
         var killed = new TreeMap<Integer, ProcessEntry>();
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        Deadline deadline = Deadline.after(TIMEOUT);
         for (var users = users(image);
-                !users.isEmpty() && System.nanoTime() - deadline < 0;
+                !users.isEmpty() && !deadline.hasPassed();
                 users = users(image)) {
             for (ProcessEntry user : users) {
                 if (Signals.send(user, Signals.KILL)) {
                     killed.put(user.id(), user);
                 }
             }
-            LockSupport.parkNanos(POLL.toNanos());
+            Poll.pause(POLL);
         }
         return List.copyOf(killed.values());
     }

@@ -1,12 +1,10 @@
 package safekit.linux.mount;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import safekit.linux.sys.CallFailed;
 import safekit.linux.sys.Files;
 import safekit.linux.sys.OpenFlags;
-import safekit.linux.sys.Scratch;
 
 /**
  * Keeps a mount busy, so that unmounting it fails. A lazy unmount still succeeds, but the file
@@ -16,9 +14,7 @@ public record PinnedMount(Mount mount, int descriptor) implements AutoCloseable 
 
     /** Pins a mount that no other one covers. This causes no I/O on it. */
     public static PinnedMount of(Mount mount) throws IOException {
-        long name = Scratch.mine().path(mount.point().getBytes(StandardCharsets.UTF_8));
-        int descriptor =
-                Files.open(Files.NO_DIRECTORY, name, OpenFlags.PATH | OpenFlags.CLOSE_ON_EXEC, 0);
+        int descriptor = Files.open(mount.point(), OpenFlags.PATH);
         if (descriptor < 0) {
             throw new CallFailed(mount.point(), -descriptor);
         }

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
+import safekit.linux.concurrent.Deadline;
 import safekit.linux.sys.CallFailed;
 
 /**
@@ -61,7 +62,7 @@ public final class AddressProbe {
                 Asked.open(Interfaces.read().required(target.interfaceName()), target.address());
         try {
             asked.ask();
-            MacAddress by = asked.claimant(List.of(), System.nanoTime() + limit.toNanos(), false);
+            MacAddress by = asked.claimant(List.of(), Deadline.after(limit), false);
             return by.equals(MacAddress.NONE) ? new Free() : new Taken(target.address(), by);
         } finally {
             asked.close();
@@ -98,9 +99,7 @@ public final class AddressProbe {
             }
             return new Free();
         } finally {
-            for (Asked each : open) {
-                each.close();
-            }
+            open.forEach(Asked::close);
         }
     }
 
@@ -109,7 +108,7 @@ public final class AddressProbe {
      */
     private static @Nullable Taken listen(
             List<Asked> open, Collection<MacAddress> ignored, Duration limit) throws IOException {
-        long end = System.nanoTime() + limit.toNanos();
+        Deadline end = Deadline.after(limit);
         for (Asked each : open) {
             MacAddress by = each.claimant(ignored, end, true);
             if (!by.equals(MacAddress.NONE)) {
@@ -147,11 +146,11 @@ public final class AddressProbe {
          * Says who claims the address: reads the frames that are there and waits for more until
          * {@code end}.
          */
-        MacAddress claimant(Collection<MacAddress> ignored, long end, boolean countsProbes)
+        MacAddress claimant(Collection<MacAddress> ignored, Deadline end, boolean countsProbes)
                 throws CallFailed {
             int late = 0;
             while (late < LATE_FRAMES) {
-                long leftMillis = Math.max(0, Math.ceilDiv(end - System.nanoTime(), 1_000_000L));
+                long leftMillis = Math.ceilDiv(end.remainingNanos(), 1_000_000L);
                 byte[] frame = socket.receive((int) Math.min(leftMillis, Integer.MAX_VALUE));
                 if (leftMillis == 0) {
                     late = frame.length == 0 ? LATE_FRAMES : late + 1;

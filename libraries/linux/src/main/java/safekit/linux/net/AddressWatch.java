@@ -1,11 +1,13 @@
 package safekit.linux.net;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.net.AddressProbe.Answer;
 import safekit.linux.net.AddressProbe.Target;
 
@@ -49,9 +51,9 @@ public final class AddressWatch {
     public synchronized void start() {
         if (current == null) {
             current = new Run();
-            Thread.ofPlatform().daemon().name("address probe").start(current);
+            Threads.start("address probe", current::run);
         }
-        current.expiresAt = System.nanoTime() + lifetime.toNanos();
+        current.expiresAt = Deadline.after(lifetime);
     }
 
     /** Stops the background probe and discards what it has found. */
@@ -65,20 +67,17 @@ public final class AddressWatch {
      * exactly these targets free, a complete new probe decides.
      */
     public Answer check(List<Target> targets) throws IOException {
-        return awaitFree(targets)
+        return Interrupts.orFail("the duplicate address check", () -> awaitFree(targets))
                 ? new AddressProbe.Free()
                 : AddressProbe.ask(targets, ignored.get(), limit);
     }
 
-    private synchronized boolean awaitFree(List<Target> targets) throws InterruptedIOException {
+    private synchronized boolean awaitFree(List<Target> targets) throws InterruptedException {
         try {
             while (current != null && !current.isConclusive()) {
                 wait();
             }
             return current != null && current.targets.equals(targets);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while checking for a duplicate address");
         } finally {
             stop();
         }
@@ -87,7 +86,7 @@ public final class AddressWatch {
     /** One background probe. Its fields are guarded by the watch. */
     private final class Run implements Runnable {
         private List<Target> targets = List.of();
-        private long expiresAt;
+        private Deadline expiresAt = Deadline.never();
         private int unanswered;
         private long askedAt;
 
@@ -109,7 +108,7 @@ public final class AddressWatch {
                 targets = found;
                 unanswered = count;
                 askedAt = System.nanoTime();
-                if (askedAt - expiresAt > 0) {
+                if (expiresAt.hasPassed()) {
                     end();
                 }
                 AddressWatch.this.notifyAll();

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Arrays;
+import safekit.linux.concurrent.Deadline;
 import safekit.linux.sys.CallFailed;
 import safekit.linux.sys.ColdCall;
 
@@ -37,21 +38,9 @@ public final class Echo implements AutoCloseable {
     private static final SecureRandom RANDOM = new SecureRandom();
 
     /** The numbers that differ between a ping over IPv4 and one over IPv6. */
-    private enum Version {
-        FOUR(2, 1, 8, 0),
-        SIX(10, 58, 128, 129);
-
-        private final int family;
-        private final int protocol;
-        private final int question;
-        private final int answer;
-
-        Version(int family, int protocol, int question, int answer) {
-            this.family = family;
-            this.protocol = protocol;
-            this.question = question;
-            this.answer = answer;
-        }
+    private record Version(int family, int protocol, int question, int answer) {
+        static final Version FOUR = new Version(2, 1, 8, 0);
+        static final Version SIX = new Version(10, 58, 128, 129);
     }
 
     private final Arena arena;
@@ -79,16 +68,14 @@ public final class Echo implements AutoCloseable {
      * @throws IOException when no question can be asked at all, for instance without the right to
      */
     public static boolean answers(InetAddress host, Duration limit) throws IOException {
-        long end = System.nanoTime() + limit.toNanos();
+        Deadline end = Deadline.after(limit);
         long wait = Math.min(limit.toNanos() / QUESTIONS + 1, LONGEST_WAIT_NANOS);
         try (var echo = new Echo(host)) {
-            long left = limit.toNanos();
-            while (left > 0) {
+            for (long left = limit.toNanos(); left > 0; left = end.remainingNanos()) {
                 echo.ask(host);
-                if (echo.isAnswered(System.nanoTime() + Math.min(left, wait))) {
+                if (echo.isAnswered(Deadline.after(Duration.ofNanos(Math.min(left, wait))))) {
                     return true;
                 }
-                left = end - System.nanoTime();
             }
             return false;
         }
@@ -102,7 +89,7 @@ public final class Echo implements AutoCloseable {
         var question = ByteBuffer.allocate(HEADER + NONCE);
         question.put((byte) version.question).position(HEADER);
         question.put(nonce);
-        if (version == Version.FOUR) { // The kernel does it for version 6.
+        if (version.equals(Version.FOUR)) { // The kernel does it for version 6.
             question.putShort(2, checksum(question.array()));
         }
         MemorySegment address = address(host);
@@ -129,14 +116,11 @@ public final class Echo implements AutoCloseable {
         return address;
     }
 
-    private boolean isAnswered(long until) {
-        long left = until - System.nanoTime();
-        while (left > 0) {
-            int millis = (int) Math.min(Math.ceilDiv(left, 1_000_000L), Integer.MAX_VALUE);
-            if (receive(millis)) {
+    private boolean isAnswered(Deadline end) {
+        while (!end.hasPassed()) {
+            if (receive((int) Math.ceilDiv(end.remainingNanos(), 1_000_000L))) {
                 return true;
             }
-            left = until - System.nanoTime();
         }
         return false;
     }
@@ -156,7 +140,7 @@ public final class Echo implements AutoCloseable {
 
     /** Whether the packet answers our request. Packets of version 4 arrive with their IP header. */
     private boolean isAnswer(byte[] received) {
-        int at = version == Version.FOUR && received.length > 0 ? (received[0] & 15) * 4 : 0;
+        int at = version.equals(Version.FOUR) && received.length > 0 ? (received[0] & 15) * 4 : 0;
         return received.length == at + HEADER + NONCE
                 && (received[at] & 255) == version.answer
                 && Arrays.equals(received, at + HEADER, received.length, nonce, 0, NONCE);

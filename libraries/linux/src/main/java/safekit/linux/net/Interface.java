@@ -25,4 +25,13 @@ public record Interface(
     public boolean has(InetAddress address) {
         return addresses.stream().anyMatch(own -> own.address().equals(address));
     }
+
+    /** The prefix length of this interface's network for the address, or else a host prefix. */
+    public int prefixLengthFor(InetAddress address) {
+        return addresses.stream()
+                .filter(own -> !own.ours() && own.sameNetwork(address))
+                .mapToInt(InterfaceAddress::prefixLength)
+                .max()
+                .orElse(8 * address.getAddress().length);
+    }
 }

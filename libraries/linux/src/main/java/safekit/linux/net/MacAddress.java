@@ -26,20 +26,11 @@ public record MacAddress(long bits) {
 
     /** Reads {@code 5a:fe:01:02:03:04}, in either case. */
     public static MacAddress parse(String text) {
-        byte[] bytes;
-        try {
-            bytes = HexFormat.ofDelimiter(":").parseHex(text);
-        } catch (IllegalArgumentException malformed) {
-            throw new IllegalArgumentException(unreadable(text), malformed);
+        if (!text.matches("\\p{XDigit}{2}(:\\p{XDigit}{2}){5}")) {
+            throw new IllegalArgumentException(
+                    "a MAC address is like 5a:fe:01:02:03:04, found " + text);
         }
-        if (bytes.length != LENGTH) {
-            throw new IllegalArgumentException(unreadable(text));
-        }
-        return of(bytes, 0);
-    }
-
-    private static String unreadable(String text) {
-        return "a MAC address is like 5a:fe:01:02:03:04, found " + text;
+        return new MacAddress(HexFormat.fromHexDigitsToLong(text.replace(":", "")));
     }
 
     public byte[] bytes() {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import safekit.linux.sys.CallFailed;
 import safekit.linux.sys.ColdCall;
+import safekit.linux.sys.Errno;
 
 /**
  * A netlink socket, for requests to the kernel in the network namespace of the thread that opened
@@ -19,6 +20,7 @@ final class Netlink implements AutoCloseable {
     static final int CREATE = 0x400;
     static final int EXCLUSIVE = 0x200;
     static final int REPLACE = 0x100;
+    static final int NO_ERRNO = 0;
 
     private static final int FAMILY = 16;
     private static final int RAW_CLOSED_ON_EXEC = 3 | 0x80000;
@@ -35,8 +37,6 @@ final class Netlink implements AutoCloseable {
     private static final int HEADER = 16;
     private static final int BUFFER = 1 << 16;
     private static final int DUMP_ATTEMPTS = 10;
-    private static final int EINTR = 4;
-    private static final int EAGAIN = 11;
 
     private static final ColdCall SOCKET = ColdCall.of("socket", 3);
     private static final ColdCall SEND = ColdCall.of("send", 4);
@@ -72,12 +72,23 @@ final class Netlink implements AutoCloseable {
         return ByteBuffer.allocate(4096).order(ByteOrder.nativeOrder());
     }
 
-    /** Asks for a change. Throws {@link CallFailed} with the kernel's errno when it refuses. */
-    void change(String what, int type, int flags, ByteBuffer body) throws IOException {
-        send(type, REQUEST | ACKNOWLEDGE | flags, body);
-        var ignored = new ArrayList<ByteBuffer>();
-        if (collect(what, ignored) != Dump.COMPLETE) {
-            throw new IOException(what + ": the kernel's answer is incomplete");
+    /**
+     * Requests a change. Returns false if the kernel answers with {@code needlessErrno}, which
+     * means that there is nothing to do. Any other errno is thrown as {@link CallFailed}.
+     */
+    boolean change(String what, int type, int flags, ByteBuffer body, int needlessErrno)
+            throws IOException {
+        try {
+            send(type, REQUEST | ACKNOWLEDGE | flags, body);
+            if (!collect(what, new ArrayList<>())) {
+                throw new IOException(what + ": the kernel's answer is incomplete");
+            }
+            return true;
+        } catch (CallFailed failed) {
+            if (failed.errno() != needlessErrno) {
+                throw failed;
+            }
+            return false;
         }
     }
 
@@ -85,7 +96,7 @@ final class Netlink implements AutoCloseable {
     ByteBuffer ask(String what, int type, ByteBuffer body) throws IOException {
         send(type, REQUEST | ACKNOWLEDGE, body);
         var found = new ArrayList<ByteBuffer>();
-        if (collect(what, found) != Dump.COMPLETE || found.size() != 1) {
+        if (!collect(what, found) || found.size() != 1) {
             throw new IOException(what + ": " + found.size() + " answers of the kernel");
         }
         return found.getFirst();
@@ -99,16 +110,11 @@ final class Netlink implements AutoCloseable {
         for (int attempt = 0; attempt < DUMP_ATTEMPTS; attempt++) {
             send(type, REQUEST | DUMP, body.duplicate().order(ByteOrder.nativeOrder()));
             var found = new ArrayList<ByteBuffer>();
-            if (collect(what, found) == Dump.COMPLETE) {
+            if (collect(what, found)) {
                 return found;
             }
         }
         throw new IOException(what + ": changed during each of " + DUMP_ATTEMPTS + " readings");
-    }
-
-    private enum Dump {
-        COMPLETE,
-        INTERRUPTED
     }
 
     private void send(int type, int flags, ByteBuffer body) throws CallFailed {
@@ -119,9 +125,9 @@ final class Netlink implements AutoCloseable {
         SEND.run(descriptor, buffer.address(), length, 0);
     }
 
-    /** Reads the answers to the last request; adds the bodies of objects to {@code found}. */
-    private Dump collect(String what, List<ByteBuffer> found) throws IOException {
-        Dump result = Dump.COMPLETE;
+    /** Adds the objects of the answer to {@code found}. False if they changed during a dump. */
+    private boolean collect(String what, List<ByteBuffer> found) throws IOException {
+        boolean consistent = true;
         while (true) {
             int received = receive();
             int position = 0;
@@ -134,12 +140,10 @@ final class Netlink implements AutoCloseable {
                 int type = Short.toUnsignedInt(buffer.get(ValueLayout.JAVA_SHORT, position + 4));
                 int flags = buffer.get(ValueLayout.JAVA_SHORT, position + 6);
                 if (buffer.get(ValueLayout.JAVA_INT, position + 8) == sequence) {
-                    if ((flags & DUMP_INTERRUPTED) != 0) {
-                        result = Dump.INTERRUPTED;
-                    }
+                    consistent &= (flags & DUMP_INTERRUPTED) == 0;
                     if (type == ERROR || type == DONE) {
                         refuse(what, position, length);
-                        return result;
+                        return consistent;
                     }
                     found.add(copy(position + HEADER, length - HEADER));
                 }
@@ -167,7 +171,7 @@ final class Netlink implements AutoCloseable {
             try {
                 return RECEIVE.run(descriptor, buffer.address(), BUFFER, 0);
             } catch (CallFailed failed) {
-                if (failed.errno() != EINTR && failed.errno() != EAGAIN) {
+                if (failed.errno() != Errno.EINTR && failed.errno() != Errno.EAGAIN) {
                     throw failed;
                 }
             }

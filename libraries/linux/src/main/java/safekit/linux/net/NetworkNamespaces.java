@@ -9,7 +9,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.sys.CallFailed;
 import safekit.linux.sys.ColdCall;
 import safekit.linux.sys.OpenFlags;
@@ -31,15 +32,11 @@ final class NetworkNamespaces {
 
     /** The results of the action in all namespaces. It runs on a thread of its own. */
     static <T> List<T> inEach(Action<T> action) throws IOException {
-        var task = new FutureTask<>(() -> visit(action));
-        Thread.ofPlatform().name("network namespaces").daemon().start(task);
+        var task = Threads.call("network namespaces", () -> visit(action));
         try {
-            return task.get();
+            return Interrupts.orFail("the network namespaces", () -> task.get());
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while visiting network namespaces", e);
         }
     }
 
@@ -65,8 +62,7 @@ final class NetworkNamespaces {
             enter(link);
             return visited.add(namespace);
         } catch (IOException endedOrForeign) {
-            return false; // The process has ended, or belongs to a namespace that is not ours to
-            // enter.
+            return false; // The process has ended, or we may not enter its namespace.
         }
     }
 

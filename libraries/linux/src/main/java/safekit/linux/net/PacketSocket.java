@@ -5,8 +5,10 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.sys.CallFailed;
 import safekit.linux.sys.ColdCall;
+import safekit.linux.sys.Errno;
 import safekit.linux.sys.Files;
 
 /**
@@ -21,8 +23,6 @@ final class PacketSocket implements AutoCloseable {
     private static final int ADDRESS_LENGTH = 20;
     private static final int FRAME = 2048;
     private static final short POLL_IN = 1;
-    private static final int EINTR = 4;
-    private static final int EAGAIN = 11;
     private static final int DO_NOT_WAIT = 0x40;
 
     private static final int SOL_SOCKET = 1;
@@ -155,7 +155,7 @@ final class PacketSocket implements AutoCloseable {
             int length = RECEIVE.run(descriptor, frame.address(), FRAME, DO_NOT_WAIT);
             return frame.asSlice(0, length).toArray(ValueLayout.JAVA_BYTE);
         } catch (CallFailed failed) {
-            if (failed.errno() == EINTR || failed.errno() == EAGAIN) {
+            if (failed.errno() == Errno.EINTR || failed.errno() == Errno.EAGAIN) {
                 return new byte[0];
             }
             throw failed;
@@ -168,7 +168,7 @@ final class PacketSocket implements AutoCloseable {
      */
     void closeInBackground() {
         arena.close();
-        Thread.ofPlatform().daemon().name("close socket").start(() -> Files.close(descriptor));
+        Threads.start("close socket", () -> Files.close(descriptor));
     }
 
     @Override

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import safekit.linux.sys.CallFailed;
+import safekit.linux.sys.Errno;
 
 /**
  * Makes a virtual address the source of the connections that this host opens through an interface,
@@ -39,8 +39,6 @@ final class SourceRoutes {
     private static final int UNICAST = 1;
     private static final int ON_LINK = 4;
     private static final int FAMILY_6 = 10;
-    private static final int EEXIST = 17;
-    private static final int ESRCH = 3;
 
     private SourceRoutes() {}
 
@@ -120,22 +118,10 @@ final class SourceRoutes {
         try (var netlink = Netlink.route()) {
             for (Route route : routes(netlink, link, address)) {
                 if (!route.ours() && route.leadsOutOrTo(address)) {
-                    add(netlink, route.from(address), address);
+                    String what = "route with source " + address.getHostAddress();
+                    ByteBuffer copy = route.from(address).body();
+                    netlink.change(what, NEW_ROUTE, Netlink.CREATE, copy, Errno.EEXIST);
                 }
-            }
-        }
-    }
-
-    private static void add(Netlink netlink, Route route, InetAddress address) throws IOException {
-        try {
-            netlink.change(
-                    "route with source " + address.getHostAddress(),
-                    NEW_ROUTE,
-                    Netlink.CREATE,
-                    route.body());
-        } catch (CallFailed failed) {
-            if (failed.errno() != EEXIST) {
-                throw failed;
             }
         }
     }
@@ -150,23 +136,9 @@ final class SourceRoutes {
                 byte[] source = route.attributes.bytes(SOURCE);
                 if (route.ours()
                         && (source == null || Arrays.equals(source, address.getAddress()))) {
-                    delete(netlink, route, address);
+                    String what = "remove route with source " + address.getHostAddress();
+                    netlink.change(what, DELETE_ROUTE, 0, route.body(), Errno.ESRCH);
                 }
-            }
-        }
-    }
-
-    private static void delete(Netlink netlink, Route route, InetAddress address)
-            throws IOException {
-        try {
-            netlink.change(
-                    "remove route with source " + address.getHostAddress(),
-                    DELETE_ROUTE,
-                    0,
-                    route.body());
-        } catch (CallFailed failed) {
-            if (failed.errno() != ESRCH) {
-                throw failed;
             }
         }
     }

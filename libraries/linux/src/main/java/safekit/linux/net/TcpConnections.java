@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import safekit.linux.net.ForwardedConnections.Forwarded;
 import safekit.linux.sys.CallFailed;
+import safekit.linux.sys.Errno;
 
 /**
  * Finds the TCP connections to a local address, including those of dual-stack servers and those
@@ -37,8 +38,6 @@ public final class TcpConnections {
     private static final int ID_LENGTH = 48;
     private static final int LOCAL_ADDRESS = ID + 4;
     private static final int REMOTE_ADDRESS = ID + 20;
-    private static final int ENOENT = 2;
-    private static final int EOPNOTSUPP = 95;
 
     private TcpConnections() {}
 
@@ -119,7 +118,7 @@ public final class TcpConnections {
             }
             return new Reset(closed, true);
         } catch (CallFailed failed) {
-            if (failed.errno() == EOPNOTSUPP) {
+            if (failed.errno() == Errno.EOPNOTSUPP) {
                 return new Reset(0, false);
             }
             throw failed;
@@ -128,23 +127,14 @@ public final class TcpConnections {
 
     /** Resets chosen sockets with this local address in the thread's namespace, and counts them. */
     private static int destroy(InetAddress address, Predicate<Flow> chosen) throws IOException {
+        String what = "reset a connection of " + address.getHostAddress();
         int closed = 0;
         try (var netlink = Netlink.socketDiagnostics()) {
             for (Connection connection : find(netlink, address, LIVING)) {
-                if (!chosen.test(connection.flow())) {
-                    continue;
-                }
-                try {
-                    netlink.change(
-                            "reset a connection of " + address.getHostAddress(),
-                            DESTROY,
-                            0,
-                            connection.request(LIVING));
+                if (chosen.test(connection.flow())
+                        && netlink.change(
+                                what, DESTROY, 0, connection.request(LIVING), Errno.ENOENT)) {
                     closed++;
-                } catch (CallFailed failed) {
-                    if (failed.errno() != ENOENT) {
-                        throw failed;
-                    }
                 }
             }
         }

@@ -8,17 +8,17 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import safekit.linux.sys.CallFailed;
+import safekit.linux.sys.Errno;
 
 /**
  * A virtual address on an interface. Setting or removing it twice does no harm.
  *
  * <p>What we set is recognisable: {@link #MARK} as the address protocol (kernels from 5.18 on) and,
  * for IPv4 where the interface's name leaves room, a label that ends with {@link #LABEL_SUFFIX}. So
- * {@link #leftovers} finds what a crash left. Duplicate detection of the kernel is off, because an
- * IPv6 address would be mute for more than a second; use {@link AddressProbe} before.
+ * {@link InterfaceAddress#ours} recognizes what a crash left. Duplicate detection of the kernel is
+ * off, because an IPv6 address would be mute for more than a second; use {@link AddressProbe}
+ * before.
  *
  * @param interfaceName where it is set
  * @param address IPv4 or IPv6
@@ -51,39 +51,27 @@ public record VirtualAddress(
     private static final int FOR_EVER = -1;
     private static final int FAMILY_4 = 2;
     private static final int FAMILY_6 = 10;
-    private static final int EEXIST = 17;
-    private static final int EADDRNOTAVAIL = 99;
 
     public VirtualAddress {
         int longest = 8 * address.getAddress().length;
         if (prefixLength < 1 || prefixLength > longest) {
             throw new IllegalArgumentException(
-                    "the prefix of "
-                            + address.getHostAddress()
-                            + " is 1 to "
-                            + longest
-                            + ", found "
-                            + prefixLength);
+                    "the prefix of %s is 1 to %s, found %s"
+                            .formatted(address.getHostAddress(), longest, prefixLength));
+        }
+    }
+
+    /** Removes the address from the interface, whatever its prefix is. */
+    public static void removeFrom(Interface link, InetAddress address) throws IOException {
+        for (InterfaceAddress own : link.addresses()) {
+            if (own.address().equals(address)) {
+                new VirtualAddress(link.name(), address, own.prefixLength(), false).remove();
+            }
         }
     }
 
     static int family(InetAddress address) {
         return address instanceof Inet6Address ? FAMILY_6 : FAMILY_4;
-    }
-
-    /** All addresses that we set and that are still there, those of running modules too. */
-    public static List<VirtualAddress> leftovers(Interfaces interfaces) {
-        var found = new ArrayList<VirtualAddress>();
-        for (Interface link : interfaces.all()) {
-            for (InterfaceAddress own : link.addresses()) {
-                if (own.ours()) {
-                    found.add(
-                            new VirtualAddress(
-                                    link.name(), own.address(), own.prefixLength(), false));
-                }
-            }
-        }
-        return found;
     }
 
     /**
@@ -103,18 +91,11 @@ public record VirtualAddress(
      */
     public boolean setFor(Duration lifetime) throws IOException {
         Interface link = Interfaces.read().required(interfaceName);
-        boolean added = true;
+        boolean added;
         try (var netlink = Netlink.route()) {
-            netlink.change(
-                    "set " + this,
-                    NEW_ADDRESS,
-                    Netlink.CREATE | Netlink.EXCLUSIVE,
-                    body(link, attributes(lifetime)));
-        } catch (CallFailed failed) {
-            if (failed.errno() != EEXIST) {
-                throw failed;
-            }
-            added = false;
+            int flags = Netlink.CREATE | Netlink.EXCLUSIVE;
+            ByteBuffer body = body(link, attributes(lifetime));
+            added = netlink.change("set " + this, NEW_ADDRESS, flags, body, Errno.EEXIST);
         }
         if (source) {
             SourceRoutes.prefer(link, address);
@@ -143,11 +124,8 @@ public record VirtualAddress(
     private void replace(Interface link, Duration lifetime) throws IOException {
         keepOthers(link); // An expiry is a removal too.
         try (var netlink = Netlink.route()) {
-            netlink.change(
-                    "renew " + this,
-                    NEW_ADDRESS,
-                    Netlink.REPLACE,
-                    body(link, attributes(lifetime)));
+            ByteBuffer body = body(link, attributes(lifetime));
+            netlink.change("renew " + this, NEW_ADDRESS, Netlink.REPLACE, body, Netlink.NO_ERRNO);
         }
     }
 
@@ -166,13 +144,8 @@ public record VirtualAddress(
         keepOthers(link);
         var attributes = new NetlinkAttributes().put(LOCAL, address.getAddress());
         try (var netlink = Netlink.route()) {
-            netlink.change("remove " + this, DELETE_ADDRESS, 0, body(link, attributes));
-            return true;
-        } catch (CallFailed failed) {
-            if (failed.errno() != EADDRNOTAVAIL) {
-                throw failed;
-            }
-            return false;
+            ByteBuffer body = body(link, attributes);
+            return netlink.change("remove " + this, DELETE_ADDRESS, 0, body, Errno.EADDRNOTAVAIL);
         }
     }
 
@@ -197,14 +170,6 @@ public record VirtualAddress(
             // The virtual address must go in any case.
             return;
         }
-    }
-
-    /**
-     * Whether this host has the address now, on whatever interface: the {@code ip} checker asks
-     * this.
-     */
-    public boolean present() throws IOException {
-        return Interfaces.read().owning(address) != null;
     }
 
     private ByteBuffer body(Interface link, NetlinkAttributes attributes) {

@@ -17,15 +17,6 @@ public final class CappedFile {
      * notice.
      */
     public static void enforce(ScriptOutput.ToFile output) {
-        try {
-            cut(output);
-        } catch (IOException ignored) {
-            // A file that was removed or a sick disk must not end the watch over the script: the
-            // limit is tried again at the next look.
-        }
-    }
-
-    private static void cut(ScriptOutput.ToFile output) throws IOException {
         byte[] notice =
                 ("\n---- output cut after " + output.limitBytes() + " bytes ----\n")
                         .getBytes(StandardCharsets.UTF_8);
@@ -34,6 +25,9 @@ public final class CappedFile {
                 channel.truncate(output.limitBytes());
                 channel.write(ByteBuffer.wrap(notice), output.limitBytes());
             }
+        } catch (IOException ignored) {
+            // A file that was removed or a sick disk must not end the watch over the script: the
+            // limit is tried again at the next look.
         }
     }
 }

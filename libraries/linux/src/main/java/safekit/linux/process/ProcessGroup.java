@@ -2,12 +2,10 @@ package safekit.linux.process;
 
 import safekit.linux.sys.CallFailed;
 import safekit.linux.sys.ColdCall;
+import safekit.linux.sys.Errno;
 
 /** Signals all processes of a group, which is named by the process id of its leader. */
 final class ProcessGroup {
-    private static final int SIGKILL = 9;
-    private static final int SIGTERM = 15;
-    private static final int ESRCH = 3;
     private static final int ONLY_ASK = 0;
     private static final ColdCall KILL = ColdCall.of("kill", 2);
 
@@ -15,11 +13,11 @@ final class ProcessGroup {
 
     /** Sends SIGTERM. Returns false when there is no such group. */
     static boolean terminate(long leader) {
-        return signal(leader, SIGTERM);
+        return signal(leader, Signals.TERMINATE);
     }
 
     static void kill(long leader) {
-        signal(leader, SIGKILL);
+        signal(leader, Signals.KILL);
     }
 
     /** Whether a process of the group is left, even if it is a zombie. */
@@ -35,7 +33,7 @@ final class ProcessGroup {
             KILL.run(-leader, signal);
             return true;
         } catch (CallFailed failed) {
-            if (failed.errno() == ESRCH) {
+            if (failed.errno() == Errno.ESRCH) {
                 return false;
             }
             throw new IllegalStateException("signal to group " + leader, failed);

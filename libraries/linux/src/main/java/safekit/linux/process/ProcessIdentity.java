@@ -15,7 +15,6 @@ import safekit.linux.clock.BootId;
  * @param boot boot of the host
  */
 public record ProcessIdentity(long id, long startTicks, long boot) {
-    private static final int WORDS = 3;
 
     /** The identity of a living process, null when there is none with this id. */
     public static @Nullable ProcessIdentity of(long id) throws IOException {
@@ -37,19 +36,11 @@ public record ProcessIdentity(long id, long startTicks, long boot) {
      * in it.
      */
     public static @Nullable ProcessIdentity read(Path file) throws IOException {
-        String[] words = Files.exists(file) ? Files.readString(file).strip().split(" ", -1) : null;
-        return words == null ? null : parse(words);
-    }
-
-    private static @Nullable ProcessIdentity parse(String[] words) {
-        if (words.length < WORDS) {
+        String text = Files.exists(file) ? Files.readString(file).strip() : "";
+        if (!text.matches("(?s)(-?[0-9]{1,19}( |\\z)){3}.*")) {
             return null;
         }
-        for (int i = 0; i < WORDS; i++) {
-            if (!words[i].matches("-?[0-9]{1,19}")) {
-                return null;
-            }
-        }
+        String[] words = text.split(" ", -1);
         try {
             return new ProcessIdentity(
                     Long.parseLong(words[0]), Long.parseLong(words[1]), Long.parseLong(words[2]));

@@ -2,17 +2,18 @@ package safekit.linux.process;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Poll;
 
 /**
  * A script that runs. A thread of its own waits for its end, cuts its output, and ends it with its
  * process group when it takes too long.
  */
 public final class RunningScript {
-    private static final long LOOK_MILLIS = 100;
-    private static final long DYING_LOOK_MILLIS = 20;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final Duration KILL_POLL_INTERVAL = Duration.ofMillis(20);
 
     private final Script script;
     private final LongConsumer started;
@@ -53,8 +54,8 @@ public final class RunningScript {
         }
     }
 
-    /** Runs on the watching thread: starts the script and waits for its end. */
-    void run() {
+    /** Starts the script and waits for its end, on a private thread that nobody interrupts. */
+    void run() throws InterruptedException {
         Process process;
         try {
             process = ScriptRunner.spawn(script);
@@ -64,19 +65,15 @@ public final class RunningScript {
         }
         leader = process.pid();
         started.accept(leader);
-        try {
-            ended.accept(watch(process));
-        } catch (InterruptedException impossible) {
-            // Nobody else knows this thread, so nobody interrupts it.
-            throw new AssertionError(impossible);
-        }
+        ended.accept(watch(process));
     }
 
     private ScriptEnd watch(Process process) throws InterruptedException {
-        long start = System.nanoTime();
-        while (!process.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+        Deadline end =
+                script.timeout().isZero() ? Deadline.never() : Deadline.after(script.timeout());
+        while (!process.waitFor(POLL_INTERVAL)) {
             limitOutput();
-            boolean late = late(Duration.ofNanos(System.nanoTime() - start));
+            boolean late = end.hasPassed();
             if (late || killWanted) {
                 boolean byForce = endGroup(process);
                 limitOutput();
@@ -96,10 +93,6 @@ public final class RunningScript {
         }
     }
 
-    private boolean late(Duration spent) {
-        return !script.timeout().isZero() && spent.compareTo(script.timeout()) >= 0;
-    }
-
     private void limitOutput() {
         if (script.output() instanceof ScriptOutput.ToFile file) {
             CappedFile.enforce(file);
@@ -114,12 +107,11 @@ public final class RunningScript {
         if (!ProcessGroup.terminate(process.pid())) {
             process.destroy();
         }
-        long end = System.nanoTime() + script.grace().toNanos();
-        while (System.nanoTime() < end
-                && (process.isAlive() || ProcessGroup.alive(process.pid()))) {
-            if (process.waitFor(DYING_LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+        Deadline end = Deadline.after(script.grace());
+        while (!end.hasPassed() && (process.isAlive() || ProcessGroup.alive(process.pid()))) {
+            if (process.waitFor(KILL_POLL_INTERVAL)) {
                 // Only processes that the script started are left. Nothing tells their end.
-                Thread.sleep(DYING_LOOK_MILLIS);
+                Poll.sleep(KILL_POLL_INTERVAL);
             }
         }
         boolean byForce = anyRuns(process.pid());

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import safekit.linux.concurrent.Threads;
 
 /**
  * Starts scripts. Each one is watched by a platform thread of its own, which reports the end; a
@@ -26,10 +27,7 @@ public final class ScriptRunner {
     public static RunningScript start(
             Script script, LongConsumer started, Consumer<ScriptEnd> ended) {
         var running = new RunningScript(script, started, ended);
-        Thread.ofPlatform()
-                .name("script " + script.executable().getFileName())
-                .daemon()
-                .start(running::run);
+        Threads.start("script " + script.executable().getFileName(), running::run);
         return running;
     }
 

@@ -3,6 +3,7 @@ package safekit.linux.process;
 import java.io.IOException;
 import safekit.linux.sys.CallFailed;
 import safekit.linux.sys.ColdCall;
+import safekit.linux.sys.Errno;
 
 /** Sends signals to single processes. */
 public final class Signals {
@@ -12,7 +13,6 @@ public final class Signals {
     /** SIGKILL: ends the process. */
     public static final int KILL = 9;
 
-    private static final int ESRCH = 3;
     private static final ColdCall SEND = ColdCall.of("kill", 2);
 
     private Signals() {}
@@ -30,7 +30,7 @@ public final class Signals {
             SEND.run(process.id(), signal);
             return true;
         } catch (CallFailed failed) {
-            if (failed.errno() == ESRCH) {
+            if (failed.errno() == Errno.ESRCH) {
                 return false;
             }
             throw new IOException("signal to process " + process.id(), failed);

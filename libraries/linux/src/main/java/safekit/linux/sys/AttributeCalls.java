@@ -8,8 +8,6 @@ import java.lang.invoke.MethodHandle;
  * Allocates nothing. Thread-safe.
  */
 public final class AttributeCalls {
-    /** Bytes of struct statx. */
-    public static final int STATX_BYTES = 256;
 
     /** In place of nanoseconds: leave this time as it is. */
     public static final int OMIT = 0x3ffffffe;

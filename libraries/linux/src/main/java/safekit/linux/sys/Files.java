@@ -1,6 +1,7 @@
 package safekit.linux.sys;
 
 import java.lang.invoke.MethodHandle;
+import java.nio.charset.StandardCharsets;
 
 /**
  * System calls for open files. They return the result, or the negated errno. Addresses are native
@@ -35,6 +36,12 @@ public final class Files {
     /** Opens a file and returns its descriptor. */
     public static int open(int directory, long path, int flags, int mode) {
         return Call.toInt(OPENAT, directory, path, flags, mode);
+    }
+
+    /** Opens an existing file by name. Unlike the other calls, this one allocates. */
+    public static int open(String path, int flags) {
+        long name = Scratch.mine().path(path.getBytes(StandardCharsets.UTF_8));
+        return open(NO_DIRECTORY, name, flags | OpenFlags.CLOSE_ON_EXEC, 0);
     }
 
     public static int close(int descriptor) {

@@ -58,6 +58,15 @@ public final class Memory {
         return bytes;
     }
 
+    /** A copy of the C string at this address, without its NUL. */
+    public static byte[] stringAt(long address) {
+        int length = 0;
+        while (byteAt(address + length) != 0) {
+            length++;
+        }
+        return bytesAt(address, length);
+    }
+
     public static void copy(long from, long to, long length) {
         MemorySegment.copy(ALL, from, ALL, to, length);
     }

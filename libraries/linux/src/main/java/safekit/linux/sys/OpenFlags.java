@@ -10,7 +10,6 @@ public final class OpenFlags {
     public static final int ACCESS_MODE = 3;
     public static final int CREATE = 0x40;
     public static final int EXCLUSIVE = 0x80;
-    public static final int NO_TERMINAL = 0x100;
     public static final int TRUNCATE = 0x200;
     public static final int APPEND = 0x400;
     public static final int NON_BLOCKING = 0x800;

@@ -6,6 +6,8 @@ import static safekit.linux.net.TestNetwork.address;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,8 +33,8 @@ class VirtualAddressTest {
         var virtual = new VirtualAddress("eth0", address(text), prefix, false);
         assertThat(network.in("a", virtual::set)).isTrue();
         assertThat(network.in("a", virtual::set)).isFalse();
-        assertThat(network.in("a", virtual::present)).isTrue();
-        assertThat(network.in("b", virtual::present)).isFalse();
+        assertThat(network.in("a", () -> isPresent(virtual))).isTrue();
+        assertThat(network.in("b", () -> isPresent(virtual))).isFalse();
         // The ip command of Debian 12 does not print the protocol.
         assertThat(network.in("a", () -> Interfaces.read().required("eth0").addresses()))
                 .filteredOn(own -> own.protocol() == VirtualAddress.MARK)
@@ -52,11 +54,11 @@ class VirtualAddressTest {
     void what_a_crash_left_is_found_and_removed(String text, int prefix) throws Exception {
         network.in("a", () -> new VirtualAddress("eth0", address(text), prefix, false).set());
         network.ip("a", "addr add 10.99.0.50/24 dev eth0");
-        var left = network.in("a", () -> VirtualAddress.leftovers(Interfaces.read()));
+        var left = network.in("a", () -> leftovers(Interfaces.read()));
         assertThat(left).hasSize(1);
         assertThat(left.getFirst().address()).isEqualTo(address(text));
         assertThat(network.in("a", left.getFirst()::remove)).isTrue();
-        assertThat(network.in("a", () -> VirtualAddress.leftovers(Interfaces.read()))).isEmpty();
+        assertThat(network.in("a", () -> leftovers(Interfaces.read()))).isEmpty();
     }
 
     @ParameterizedTest
@@ -69,7 +71,7 @@ class VirtualAddressTest {
         renew(virtual, Duration.ZERO);
         assertThat(network.ip("a", show)).contains("valid_lft forever").doesNotContain("dynamic");
         renew(virtual, Duration.ofSeconds(1));
-        TestNetwork.await("the address expires", () -> !network.in("a", virtual::present));
+        TestNetwork.await("the address expires", () -> !network.in("a", () -> isPresent(virtual)));
         renew(virtual, Duration.ofHours(1));
         assertThat(network.ip("a", show)).isEmpty();
     }
@@ -81,7 +83,7 @@ class VirtualAddressTest {
         network.in("a", virtual::set);
         network.ip("a", "addr add 10.99.0.1/24 dev eth0");
         renew(virtual, Duration.ofSeconds(1));
-        TestNetwork.await("the address expires", () -> !network.in("a", virtual::present));
+        TestNetwork.await("the address expires", () -> !network.in("a", () -> isPresent(virtual)));
         assertThat(network.ip("a", "addr show dev eth0")).contains("10.99.0.1/24");
     }
 
@@ -188,5 +190,23 @@ class VirtualAddressTest {
         }
         assertThat(network.ip("a", "route get 10.99.0.2")).contains("src 10.99.0.1");
         assertThat(network.ip("a", "route get fd99::2")).contains("src fd99::1");
+    }
+
+    private static List<VirtualAddress> leftovers(Interfaces interfaces) {
+        var found = new ArrayList<VirtualAddress>();
+        for (Interface link : interfaces.all()) {
+            for (InterfaceAddress own : link.addresses()) {
+                if (own.ours()) {
+                    found.add(
+                            new VirtualAddress(
+                                    link.name(), own.address(), own.prefixLength(), false));
+                }
+            }
+        }
+        return found;
+    }
+
+    private static boolean isPresent(VirtualAddress virtual) throws IOException {
+        return Interfaces.read().owning(virtual.address()) != null;
     }
 }

@@ -10,6 +10,8 @@ import java.util.function.Supplier;
 import safekit.core.diagnostics.message.LogLine;
 import safekit.core.diagnostics.message.Message;
 import safekit.linux.clock.BootClock;
+import safekit.linux.concurrent.Poll;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.net.Interfaces;
 import safekit.linux.net.VirtualAddress;
 
@@ -35,7 +37,6 @@ final class AddressGuard {
 
     private final List<VirtualAddress> addresses;
     private final Supplier<Lease> leases;
-    private final Announcer announcer;
     private final Consumer<LogLine> log;
     private final Thread thread;
 
@@ -51,24 +52,17 @@ final class AddressGuard {
     private volatile boolean helpless;
     private volatile boolean assigned = true;
 
-    /** Tells the network which machine has an address now. */
-    interface Announcer {
-        void announce(VirtualAddress address) throws IOException;
-    }
-
     /** Looks after addresses that were set with this lifetime, until {@link #close}. */
     AddressGuard(
             List<VirtualAddress> addresses,
             Duration lifetime,
             Supplier<Lease> leases,
-            Announcer announcer,
             Consumer<LogLine> log) {
         this.addresses = List.copyOf(addresses);
         this.lifetime = lifetime;
         this.leases = leases;
-        this.announcer = announcer;
         this.log = log;
-        thread = Thread.ofPlatform().daemon().name("address guard").start(this::run);
+        thread = Threads.start("address guard", this::run);
     }
 
     /** Whether an address is missing and cannot be put back. */
@@ -87,13 +81,9 @@ final class AddressGuard {
         thread.interrupt();
     }
 
-    private void run() {
-        try {
-            while (look()) {
-                TimeUnit.NANOSECONDS.sleep(pauseNanos());
-            }
-        } catch (InterruptedException ended) {
-            Thread.currentThread().interrupt();
+    private void run() throws InterruptedException {
+        while (look()) {
+            Poll.sleep(Duration.ofNanos(pauseNanos()));
         }
     }
 
@@ -159,7 +149,7 @@ final class AddressGuard {
         if (!expired) {
             restored.add(now);
         }
-        announcer.announce(address);
+        VirtualAddresses.announce(address);
         String what =
                 expired
                         ? "the virtual IP address %s expired while the module was unresponsive,"

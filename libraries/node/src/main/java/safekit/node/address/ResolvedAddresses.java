@@ -60,7 +60,7 @@ public final class ResolvedAddresses {
         return resolved;
     }
 
-    private static List<HostAddress> addresses(VirtualIp vip) {
+    static List<HostAddress> addresses(VirtualIp vip) {
         return vip.interfaces().stream()
                 .flatMap(each -> each.addresses().stream())
                 .map(AddressConfig::address)

@@ -7,12 +7,13 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import safekit.core.config.HostAddress;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.address.AddressConfig;
 import safekit.core.config.module.address.InterfaceConfig;
@@ -20,10 +21,11 @@ import safekit.core.config.module.address.VirtualIp;
 import safekit.core.diagnostics.message.LogLine;
 import safekit.core.diagnostics.message.Message;
 import safekit.linux.clock.BootClock;
+import safekit.linux.concurrent.Poll;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.net.AddressProbe;
 import safekit.linux.net.AddressWatch;
 import safekit.linux.net.Announce;
-import safekit.linux.net.InterfaceAddress;
 import safekit.linux.net.Interfaces;
 import safekit.linux.net.MacAddress;
 import safekit.linux.net.TcpConnections;
@@ -62,21 +64,6 @@ public final class VirtualAddresses implements Addresses {
     private volatile @Nullable AddressGuard guard;
     private volatile Lease lease = Lease.UNLIMITED;
 
-    /**
-     * Knows the hardware addresses of the peer. When the peer answers for a virtual address, that
-     * does not count.
-     */
-    public interface Ignored {
-        /** For a module without a peer. */
-        Ignored NONE = List::of;
-
-        /**
-         * The hardware addresses that are known now. This must not ask anybody, because clients
-         * wait for the takeover.
-         */
-        List<MacAddress> now();
-    }
-
     /** Finds the addresses for the names of virtual addresses. */
     @FunctionalInterface
     public interface Names {
@@ -89,30 +76,28 @@ public final class VirtualAddresses implements Addresses {
      *
      * @param resolved addresses by name. {@link #drop} leaves alone what is missing here
      */
-    VirtualAddresses(
-            VirtualIp vip,
-            Map<String, InetAddress> resolved,
-            Ignored ignored,
-            Consumer<LogLine> log) {
-        this(vip, resolved, () -> resolved, ignored, log);
+    VirtualAddresses(VirtualIp vip, Map<String, InetAddress> resolved, Consumer<LogLine> log) {
+        this(vip, resolved, () -> resolved, List::of, log);
     }
 
     /**
      * Prepares the addresses of a module that runs, without setting them.
      *
      * @param names is asked again when addresses are taken and some of them are not known
+     * @param peerMacs their answers for a virtual address do not count. It must not use the
+     *     network, because clients are waiting for the failover
      */
     public VirtualAddresses(
             VirtualIp vip,
             Map<String, InetAddress> resolved,
             Names names,
-            Ignored ignored,
+            Supplier<List<MacAddress>> peerMacs,
             Consumer<LogLine> log) {
         this.vip = vip;
         this.resolved = Map.copyOf(resolved);
         this.names = names;
         this.log = log;
-        watch = new AddressWatch(() -> targets(planned()), ignored::now, PROBE, EXPECTED_WITHIN);
+        watch = new AddressWatch(() -> targets(planned()), peerMacs, PROBE, EXPECTED_WITHIN);
     }
 
     /**
@@ -133,7 +118,7 @@ public final class VirtualAddresses implements Addresses {
      */
     public static VirtualAddresses left(ModuleHome home, VirtualIp vip, Consumer<LogLine> log)
             throws IOException {
-        return new VirtualAddresses(vip, ResolvedAddresses.kept(home, vip), Ignored.NONE, log);
+        return new VirtualAddresses(vip, ResolvedAddresses.kept(home, vip), log);
     }
 
     /**
@@ -143,7 +128,7 @@ public final class VirtualAddresses implements Addresses {
     public static void byHand(ModuleHome home, VirtualIp vip, Consumer<LogLine> log)
             throws IOException {
         var resolved = ResolvedAddresses.resolve(home, vip);
-        var addresses = new VirtualAddresses(vip, resolved, Ignored.NONE, log);
+        var addresses = new VirtualAddresses(vip, resolved, log);
         addresses.set(addresses.probed(), Duration.ZERO);
     }
 
@@ -172,11 +157,7 @@ public final class VirtualAddresses implements Addresses {
         announcing(all, false);
         guard =
                 new AddressGuard(
-                        all.stream().map(Planned::address).toList(),
-                        lifetime,
-                        () -> lease,
-                        VirtualAddresses::announce,
-                        log);
+                        all.stream().map(Planned::address).toList(), lifetime, () -> lease, log);
     }
 
     @Override
@@ -204,7 +185,10 @@ public final class VirtualAddresses implements Addresses {
     private synchronized void announcing(List<Planned> all, boolean now) {
         stopAnnouncers();
         taken = all;
-        announcers = all.stream().map(each -> announcer(each, now)).toList();
+        announcers =
+                all.stream()
+                        .map(each -> Threads.start("arpreroute", () -> keepAnnouncing(each, now)))
+                        .toList();
     }
 
     @Override
@@ -227,33 +211,22 @@ public final class VirtualAddresses implements Addresses {
         stopAnnouncers();
         Interfaces interfaces = Interfaces.read();
         IOException failed = null;
-        for (InterfaceConfig group : vip.interfaces()) {
-            for (var virtual : group.addresses()) {
-                InetAddress address = resolved.get(virtual.address().host());
-                var owner = address == null ? null : interfaces.owning(address);
-                if (address != null && owner != null) {
-                    try {
-                        remove(owner.name(), address, owner.addresses());
-                    } catch (IOException e) { // The others must go all the same.
-                        failed = e;
+        for (HostAddress virtual : ResolvedAddresses.addresses(vip)) {
+            InetAddress address = resolved.get(virtual.host());
+            var owner = address == null ? null : interfaces.owning(address);
+            if (address != null && owner != null) {
+                try {
+                    if (vip.tcpReset()) {
+                        reset(address);
                     }
+                    VirtualAddress.removeFrom(owner, address);
+                } catch (IOException e) { // The others must go all the same.
+                    failed = e;
                 }
             }
         }
         if (failed != null) {
             throw failed;
-        }
-    }
-
-    private void remove(String link, InetAddress address, List<InterfaceAddress> present)
-            throws IOException {
-        if (vip.tcpReset()) {
-            reset(address);
-        }
-        for (InterfaceAddress own : present) {
-            if (own.address().equals(address)) {
-                new VirtualAddress(link, address, own.prefixLength(), false).remove();
-            }
         }
     }
 
@@ -272,11 +245,8 @@ public final class VirtualAddresses implements Addresses {
 
     /** Finds the interfaces for the addresses, and checks that nobody else has one of them. */
     private List<Planned> probed() throws IOException {
-        boolean known =
-                vip.interfaces().stream()
-                        .flatMap(group -> group.addresses().stream())
-                        .allMatch(each -> resolved.containsKey(each.address().host()));
-        if (!known) {
+        if (!ResolvedAddresses.addresses(vip).stream()
+                .allMatch(each -> resolved.containsKey(each.host()))) {
             resolved = Map.copyOf(names.resolve());
         }
         List<Planned> all = planned();
@@ -322,7 +292,7 @@ public final class VirtualAddresses implements Addresses {
                 int prefix =
                         virtual.netmaskLength() > 0
                                 ? virtual.netmaskLength()
-                                : prefixOn(link.addresses(), address);
+                                : link.prefixLengthFor(address);
                 boolean source = virtual.where() == AddressConfig.Where.ONE_SIDE;
                 all.add(
                         new Planned(
@@ -332,48 +302,21 @@ public final class VirtualAddresses implements Addresses {
         return all;
     }
 
-    /**
-     * The length of the network that the interface has for this address; without one, the address
-     * is set for this host alone.
-     */
-    private static int prefixOn(List<InterfaceAddress> present, InetAddress address) {
-        return present.stream()
-                .filter(own -> !own.ours() && own.sameNetwork(address))
-                .mapToInt(InterfaceAddress::prefixLength)
-                .max()
-                .orElse(8 * address.getAddress().length);
-    }
-
-    private static void announce(VirtualAddress address) throws IOException {
+    static void announce(VirtualAddress address) throws IOException {
         if (Interfaces.read().required(address.interfaceName()).ethernet()) {
             Announce.once(address.interfaceName(), address.address());
         }
     }
 
-    private Thread announcer(Planned planned, boolean now) {
-        return Thread.ofPlatform()
-                .daemon()
-                .name("arpreroute")
-                .start(
-                        () -> {
-                            if (now) {
-                                repeat(planned);
-                            }
-                            announceLater(planned);
-                        });
-    }
-
-    private void announceLater(Planned planned) {
+    private void keepAnnouncing(Planned planned, boolean now) throws InterruptedException {
+        if (now) {
+            repeat(planned);
+        }
         long begin = System.nanoTime();
-        try {
-            Iterator<Duration> times = announcements(planned.pace()).iterator();
-            while (times.hasNext()) {
-                long at = begin + times.next().toNanos();
-                TimeUnit.NANOSECONDS.sleep(at - System.nanoTime());
-                repeat(planned);
-            }
-        } catch (InterruptedException dropped) {
-            Thread.currentThread().interrupt();
+        Iterator<Duration> times = announcements(planned.pace()).iterator();
+        while (times.hasNext()) {
+            Poll.sleep(times.next().minusNanos(System.nanoTime() - begin));
+            repeat(planned);
         }
     }
 

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
@@ -68,7 +69,7 @@ public final class ClusterCommands {
         if (applied == null) {
             return;
         }
-        ClusterConfig config = checked(files.xml().toString(), applied.xml(), new Quiet());
+        ClusterConfig config = checked(files.xml().toString(), applied.xml(), _ -> {});
         try {
             String ownNode = ClusterChecks.ownNode(config);
             synchronized (this) {
@@ -161,7 +162,7 @@ public final class ClusterCommands {
         Prepared next = prepared(zip, lock, admission, reporter);
         ClusterFiles.Applied before = files.readApplied();
         if (before != null && isEdited()) {
-            String edited = read(null, new Told(reporter));
+            String edited = read(null, reporter::warn);
             if (!edited.equals(before.xml()) && !edited.equals(next.xml())) {
                 throw new CommandFailed(
                         Code.CONFLICT,
@@ -182,10 +183,9 @@ public final class ClusterCommands {
             throw new CommandFailed(Code.CONFLICT, "the cluster configuration is locked")
                     .advise("to change it, repeat your command with the word unlock");
         }
-        boolean zipped = file != null && file.toString().endsWith(".zip");
         String xml;
         byte[] key;
-        if (zipped && file != null) {
+        if (file != null && file.toString().endsWith(".zip")) {
             if (!Files.isRegularFile(file)) {
                 throw new CommandFailed(Code.NOT_FOUND, "there is no file " + file);
             }
@@ -193,11 +193,11 @@ public final class ClusterCommands {
             xml = packed.xml();
             key = packed.key().bytes();
         } else {
-            xml = read(file, new Told(reporter));
+            xml = read(file, reporter::warn);
             key = ClusterFiles.newKey();
         }
         String name = file == null ? files.xml().toString() : file.toString();
-        ClusterConfig config = checked(name, xml, new Told(reporter));
+        ClusterConfig config = checked(name, xml, reporter::warn);
         reachable(name, config, reporter);
         String ownNode = ClusterChecks.ownNode(config);
         ClusterChecks.unresolved(name, config).forEach(finding -> reporter.warn(finding.text()));
@@ -212,8 +212,7 @@ public final class ClusterCommands {
      */
     public void confcheck(Path file, Admission admission, Reporter reporter)
             throws IOException, CommandFailed {
-        Sink sink = new Told(reporter);
-        ClusterConfig config = checked(file.toString(), read(file, sink), sink);
+        ClusterConfig config = checked(file.toString(), read(file, reporter::warn), reporter::warn);
         reachable(file.toString(), config, reporter);
         Set<String> own = OwnNode.candidates(config, OwnNode.localAddresses());
         if (own.size() == 1) {
@@ -238,7 +237,7 @@ public final class ClusterCommands {
     /** Reads what {@link #pack} had made, and what this node has not applied yet. */
     public static Content unpack(Path zip) throws IOException, CommandFailed {
         ClusterFiles.Packed packed = ClusterFiles.readZip(zip);
-        ClusterConfig config = checked(zip.toString(), packed.xml(), new Quiet());
+        ClusterConfig config = checked(zip.toString(), packed.xml(), _ -> {});
         return new Content(
                 Bytes.copyOf(Files.readAllBytes(zip)), packed.xml(), config, packed.key(), false);
     }
@@ -262,7 +261,7 @@ public final class ClusterCommands {
         return new Content(
                 Bytes.copyOf(ClusterFiles.zipped(xml, key)),
                 xml,
-                checked(files.xml().toString(), xml, new Told(reporter)),
+                checked(files.xml().toString(), xml, reporter::warn),
                 new Cluster.Key(key),
                 applied != null && applied.signature().equals(ClusterFiles.signature(xml, key)));
     }
@@ -272,8 +271,8 @@ public final class ClusterCommands {
 
     /** Reads the cluster.xml in place. */
     public Edited edited(Reporter reporter) throws IOException, CommandFailed {
-        String xml = read(null, new Told(reporter));
-        return new Edited(xml, checked(files.xml().toString(), xml, new Told(reporter)));
+        String xml = read(null, reporter::warn);
+        return new Edited(xml, checked(files.xml().toString(), xml, reporter::warn));
     }
 
     /** Whether there is a cluster.xml. */
@@ -287,7 +286,7 @@ public final class ClusterCommands {
      * @return the text before, whatever its encoding was; null when there was no file
      */
     public @Nullable String edit(@Nullable String xml) throws IOException, CommandFailed {
-        String before = isEdited() ? read(null, new Quiet()) : null;
+        String before = isEdited() ? read(null, _ -> {}) : null;
         if (xml == null) {
             Files.deleteIfExists(files.xml());
         } else {
@@ -311,7 +310,7 @@ public final class ClusterCommands {
      */
     public synchronized void key(boolean generate, Reporter reporter)
             throws IOException, CommandFailed {
-        String xml = read(null, new Told(reporter));
+        String xml = read(null, reporter::warn);
         byte[] key = generate ? ClusterFiles.newKey() : null;
         files.writeKey(key);
         files.writeZip(xml, key);
@@ -346,29 +345,25 @@ public final class ClusterCommands {
         changed.to(current);
     }
 
-    private String read(@Nullable Path file, Sink sink) throws IOException, CommandFailed {
+    private String read(@Nullable Path file, Consumer<String> warnings)
+            throws IOException, CommandFailed {
         Path from = file == null ? files.xml() : file;
         if (!Files.isRegularFile(from)) {
-            throw new CommandFailed(
-                    Code.NOT_FOUND,
-                    "there is no file %s%s"
-                            .formatted(
-                                    from,
-                                    file == null
-                                            ? ": write the nodes and lans of the cluster into it"
-                                            : ""));
+            String advice = file == null ? ": write the nodes and lans of the cluster into it" : "";
+            throw new CommandFailed(Code.NOT_FOUND, "there is no file " + from + advice);
         }
         Parsed<String> text = XmlBytes.decode(from.toString(), Files.readAllBytes(from));
-        text.findings().forEach(sink::finding);
+        text.findings().forEach(finding -> warnings.accept(finding.text()));
         if (!text.isUsable()) {
             throw new CommandFailed(Code.INVALID_CONFIGURATION, from + " is not readable");
         }
         return text.usable();
     }
 
-    private static ClusterConfig checked(String name, String xml, Sink sink) throws CommandFailed {
+    private static ClusterConfig checked(String name, String xml, Consumer<String> warnings)
+            throws CommandFailed {
         Parsed<ClusterConfig> parsed = ClusterReader.read(name, xml);
-        parsed.findings().forEach(sink::finding);
+        parsed.findings().forEach(finding -> warnings.accept(finding.text()));
         if (!parsed.isUsable()) {
             throw new CommandFailed(
                     Code.INVALID_CONFIGURATION, name + " is not a valid cluster configuration");
@@ -405,21 +400,5 @@ public final class ClusterCommands {
             xml.append("  </lan>\n");
         }
         return xml.append("</lans></cluster>\n").toString();
-    }
-
-    private interface Sink {
-        void finding(Finding finding);
-    }
-
-    private record Told(Reporter reporter) implements Sink {
-        @Override
-        public void finding(Finding finding) {
-            reporter.warn(finding.text());
-        }
-    }
-
-    private record Quiet() implements Sink {
-        @Override
-        public void finding(Finding finding) {}
     }
 }

@@ -10,6 +10,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
@@ -29,19 +30,12 @@ import safekit.node.socket.HostNames;
  * {@code applied} (mode 0600): the cluster in effect. The first two are what an administrator and
  * {@code genkey} change; they count from the next {@code cluster config} on.
  */
-public final class ClusterFiles {
+public record ClusterFiles(Path directory) {
     /** Length of a key in bytes. */
     static final int KEY_BYTES = 32;
 
     private static final int LARGEST_XML = 1 << 20;
     private static final String NO_KEY = "none";
-
-    private final Path directory;
-
-    /** Reads nothing yet. */
-    public ClusterFiles(Path directory) {
-        this.directory = directory;
-    }
 
     /**
      * The cluster that the last {@code cluster config} applied. It is one file, so that it is there
@@ -118,10 +112,7 @@ public final class ClusterFiles {
     }
 
     byte @Nullable [] readKey() throws IOException {
-        if (!Files.exists(key())) {
-            return null;
-        }
-        return parseKey(Files.readString(key()), key().toString());
+        return readKeyFile(key());
     }
 
     void writeKey(byte @Nullable [] bytes) throws IOException {
@@ -148,9 +139,7 @@ public final class ClusterFiles {
 
     /** The key before the one in effect; null when there was none. */
     byte @Nullable [] readFormerKey() throws IOException {
-        return Files.exists(formerKey())
-                ? parseKey(Files.readString(formerKey()), formerKey().toString())
-                : null;
+        return readKeyFile(formerKey());
     }
 
     /** The cluster before the one in effect; null when there was none. */
@@ -178,17 +167,10 @@ public final class ClusterFiles {
 
     /** Removes all files of the cluster, so that none shows what was applied. */
     void removeAll() throws IOException {
-        for (String name :
-                new String[] {
-                    "applied",
-                    "cluster.zip",
-                    "cluster.key",
-                    "former.key",
-                    "former.xml",
-                    "cluster_ip.xml",
-                    "cluster.xml"
-                }) {
-            Files.deleteIfExists(directory.resolve(name));
+        Path resolved = directory.resolve("cluster_ip.xml");
+        for (Path file :
+                List.of(applied(), zip(), key(), formerKey(), formerXml(), resolved, xml())) {
+            Files.deleteIfExists(file);
         }
         FileTree.delete(directory.resolve(HostNames.DIRECTORY));
         if (Files.isDirectory(directory)) {
@@ -262,6 +244,10 @@ public final class ClusterFiles {
             throw new IOException(text.findings().getFirst().text());
         }
         return text.usable();
+    }
+
+    private static byte @Nullable [] readKeyFile(Path file) throws IOException {
+        return Files.exists(file) ? parseKey(Files.readString(file), file.toString()) : null;
     }
 
     private static byte[] keyText(byte[] bytes) {

@@ -82,18 +82,9 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
         conversation = new MembershipTransport("cluster", setup, Kind.TABLE, this);
         conversation.open(true);
         var members = new LanRoutes.Members(nodes, self);
-        search =
-                new AddressSearch(
-                        "cluster names",
-                        new AddressBook(
-                                missing ->
-                                        LanRoutes.of(
-                                                config,
-                                                config.lans(),
-                                                members,
-                                                config.port(),
-                                                missing)),
-                        this::spokenWith);
+        AddressBook.Lookup lookup =
+                missing -> LanRoutes.of(config, config.lans(), members, config.port(), missing);
+        search = new AddressSearch("cluster names", new AddressBook(lookup), this::spokenWith);
     }
 
     void start() {
@@ -223,11 +214,8 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
             // Its last heartbeat says nothing about why it may become unreachable later.
             hints.remove(node);
         } else {
-            hints.put(
-                    node,
-                    new Hint(
-                            System.nanoTime(),
-                            "its heartbeats arrive, but it receives none from this node"));
+            String why = "its heartbeats arrive, but it receives none from this node";
+            hints.put(node, new Hint(System.nanoTime(), why));
         }
     }
 

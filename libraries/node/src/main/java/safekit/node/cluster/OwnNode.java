@@ -37,12 +37,10 @@ public final class OwnNode {
         List<LocalAddress> addresses = new ArrayList<>();
         for (NetworkInterface each : NetworkInterface.networkInterfaces().toList()) {
             for (InterfaceAddress address : each.getInterfaceAddresses()) {
-                IpAddress literal = literal(address.getAddress());
-                if (literal != null) {
-                    addresses.add(
-                            new LocalAddress(
-                                    each.getName(), literal, address.getNetworkPrefixLength()));
-                }
+                IpAddress literal = HostNames.literal(address.getAddress());
+                addresses.add(
+                        new LocalAddress(
+                                each.getName(), literal, address.getNetworkPrefixLength()));
             }
         }
         return addresses;
@@ -77,7 +75,7 @@ public final class OwnNode {
             return address.literal();
         }
         try {
-            return literal(InetAddress.getByName(address.host()));
+            return HostNames.literal(InetAddress.getByName(address.host()));
         } catch (UnknownHostException e) {
             return null;
         }
@@ -89,16 +87,10 @@ public final class OwnNode {
             return address.literal();
         }
         try {
-            return literal(HostNames.address(address));
+            return HostNames.literal(HostNames.address(address));
         } catch (UnknownHostException e) {
             return null;
         }
-    }
-
-    private static @Nullable IpAddress literal(InetAddress address) {
-        String text = address.getHostAddress();
-        int zone = text.indexOf('%');
-        return IpAddress.parse(zone < 0 ? text : text.substring(0, zone));
     }
 
     /** The name of this machine without its domain. */

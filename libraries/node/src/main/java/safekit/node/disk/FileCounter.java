@@ -10,17 +10,18 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.List;
 import safekit.core.config.init.DataSummary;
+import safekit.linux.concurrent.Deadline;
 
 /** Counts the files below some directories, without following symbolic links. */
 public final class FileCounter extends SimpleFileVisitor<Path> {
-    private final long deadline;
+    private final Deadline deadline;
     private long files;
     private long bytes;
     private long newest;
     private boolean complete = true;
 
     private FileCounter(Duration timeout) {
-        deadline = System.nanoTime() + timeout.toNanos();
+        deadline = Deadline.after(timeout);
     }
 
     /** Counts until the timeout; the summary says whether it got to the end. */
@@ -52,7 +53,7 @@ public final class FileCounter extends SimpleFileVisitor<Path> {
     }
 
     private FileVisitResult next() {
-        boolean late = System.nanoTime() - deadline >= 0;
+        boolean late = deadline.hasPassed();
         complete &= !late;
         return late ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
     }

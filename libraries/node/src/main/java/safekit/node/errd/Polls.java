@@ -2,12 +2,15 @@ package safekit.node.errd;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.application.MonitoredProcess;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Threads;
 
 /**
  * Counts the running processes of each monitored element once in each polling cycle, on a thread of
@@ -16,9 +19,10 @@ import safekit.core.config.module.application.MonitoredProcess;
 final class Polls implements AutoCloseable {
     private final String name;
     private final Counting counting;
-    private final Results results;
+    private final ProcessMonitor monitor;
+    private final Executor deciding;
     private final Map<MonitoredProcess, Turn> turns = new LinkedHashMap<>();
-    private long cycleNanos;
+    private Duration cycle;
     private @Nullable Thread thread;
     private boolean closed;
 
@@ -27,23 +31,20 @@ final class Polls implements AutoCloseable {
         List<Integer> count(List<MonitoredProcess> processes) throws IOException;
     }
 
-    /** Is told the numbers, by the thread of the polls. */
-    interface Results {
-        /** So many processes of this element run. */
-        void counted(MonitoredProcess process, long window, int running);
-
-        /** The processes could not be counted. */
-        void unknown(String why);
-    }
-
     /** An element that will be counted at this time. */
-    private record Turn(MonitoredProcess process, long window, long at) {}
+    private record Turn(MonitoredProcess process, long window, Deadline due) {}
 
-    Polls(String name, Duration cycle, Counting counting, Results results) {
+    Polls(
+            String name,
+            Duration cycle,
+            Counting counting,
+            ProcessMonitor monitor,
+            Executor deciding) {
         this.name = name;
-        this.cycleNanos = cycle.toNanos();
+        this.cycle = cycle;
         this.counting = counting;
-        this.results = results;
+        this.monitor = monitor;
+        this.deciding = deciding;
     }
 
     /**
@@ -51,11 +52,12 @@ final class Polls implements AutoCloseable {
      * allows are counted sooner.
      */
     synchronized void cycle(Duration cycle) {
-        cycleNanos = cycle.toNanos();
-        long latest = System.nanoTime() + cycleNanos;
-        turns.replaceAll(
-                (process, turn) ->
-                        turn.at() - latest > 0 ? new Turn(process, turn.window(), latest) : turn);
+        this.cycle = cycle;
+        for (Turn turn : List.copyOf(turns.values())) {
+            if (turn.due().remaining().compareTo(cycle) > 0) {
+                schedule(turn.process(), turn.window());
+            }
+        }
         notifyAll();
     }
 
@@ -65,9 +67,9 @@ final class Polls implements AutoCloseable {
             turns.remove(process);
             return;
         }
-        turns.put(process, new Turn(process, number, System.nanoTime() + cycleNanos));
+        schedule(process, number);
         if (thread == null && !closed) {
-            thread = Thread.ofPlatform().daemon().name(name).start(this::run);
+            thread = Threads.start(name, this::run);
         }
         notifyAll();
     }
@@ -78,13 +80,13 @@ final class Polls implements AutoCloseable {
         notifyAll();
     }
 
-    private void run() {
-        try {
-            for (List<Turn> due = awaitDue(); !due.isEmpty(); due = awaitDue()) {
-                count(due);
-            }
-        } catch (InterruptedException ended) {
-            Thread.currentThread().interrupt();
+    private void schedule(MonitoredProcess process, long window) {
+        turns.put(process, new Turn(process, window, Deadline.after(cycle)));
+    }
+
+    private void run() throws InterruptedException {
+        for (List<Turn> due = awaitDue(); !due.isEmpty(); due = awaitDue()) {
+            count(due);
         }
     }
 
@@ -93,10 +95,11 @@ final class Polls implements AutoCloseable {
             List<Integer> running = counting.count(due.stream().map(Turn::process).toList());
             for (int at = 0; at < due.size(); at++) {
                 Turn turn = due.get(at);
-                results.counted(turn.process(), turn.window(), running.get(at));
+                int count = running.get(at);
+                deciding.execute(() -> monitor.came(turn.process(), turn.window(), count));
             }
         } catch (IOException nobody) {
-            results.unknown(String.valueOf(nobody.getMessage()));
+            deciding.execute(() -> monitor.tellOnce(String.valueOf(nobody.getMessage())));
         }
     }
 
@@ -104,24 +107,16 @@ final class Polls implements AutoCloseable {
      * Waits until elements are due, and takes them. The list is empty when the polls were closed.
      */
     private synchronized List<Turn> awaitDue() throws InterruptedException {
-        var due = new ArrayList<Turn>();
-        while (!closed && due.isEmpty()) {
-            long now = System.nanoTime();
-            long wait = cycleNanos;
-            for (Turn turn : turns.values()) {
-                if (turn.at() - now <= 0) {
-                    due.add(turn);
-                }
-                wait = Math.min(wait, turn.at() - now);
+        while (!closed) {
+            List<Turn> due =
+                    turns.values().stream().filter(each -> each.due().hasPassed()).toList();
+            if (!due.isEmpty()) {
+                due.forEach(turn -> schedule(turn.process(), turn.window()));
+                return due;
             }
-            if (due.isEmpty()) {
-                wait(Math.ceilDiv(wait, 1_000_000L));
-            }
+            var remaining = turns.values().stream().mapToLong(each -> each.due().remainingNanos());
+            TimeUnit.NANOSECONDS.timedWait(this, remaining.min().orElse(cycle.toNanos()));
         }
-        for (Turn turn : due) {
-            long next = System.nanoTime() + cycleNanos;
-            turns.put(turn.process(), new Turn(turn.process(), turn.window(), next));
-        }
-        return closed ? List.of() : due;
+        return List.of();
     }
 }

@@ -93,21 +93,9 @@ public final class ProcessMonitor implements AutoCloseable {
     public ProcessMonitor(Errd errd, Results results, Executor deciding) {
         this.results = results;
         entries = errd.processes().stream().map(Entry::new).toList();
-        var posted =
-                new Polls.Results() {
-                    @Override
-                    public void counted(MonitoredProcess process, long window, int running) {
-                        deciding.execute(() -> came(process, window, running));
-                    }
-
-                    @Override
-                    public void unknown(String why) {
-                        deciding.execute(() -> tellOnce(why));
-                    }
-                };
         Duration cycle = errd.pollTimer();
-        processes = new Polls("errd", cycle, this::processes, posted);
-        services = new Polls("errd services", cycle, ProcessMonitor::services, posted);
+        processes = new Polls("errd", cycle, this::processes, this, deciding);
+        services = new Polls("errd services", cycle, ProcessMonitor::services, this, deciding);
     }
 
     /**
@@ -237,7 +225,8 @@ public final class ProcessMonitor implements AutoCloseable {
         return null;
     }
 
-    private void came(MonitoredProcess process, long window, int running) {
+    /** Receives a count from {@link Polls}, and ignores it if its window has closed. */
+    void came(MonitoredProcess process, long window, int running) {
         Entry entry = entry(process);
         if (entry != null && entry.window == window) {
             boolean before = entry.watch.failed();
@@ -257,7 +246,7 @@ public final class ProcessMonitor implements AutoCloseable {
         return "proc." + process.name();
     }
 
-    private void tellOnce(String why) {
+    void tellOnce(String why) {
         if (!why.equals(unknown)) {
             unknown = why;
             results.unknown(why);

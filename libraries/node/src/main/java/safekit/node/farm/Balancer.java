@@ -2,20 +2,21 @@ package safekit.node.farm;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import safekit.core.diagnostics.message.LogLine;
 import safekit.core.diagnostics.message.Message;
 import safekit.core.ha.balance.Neighbour;
 import safekit.core.ha.balance.PinnedConnection;
 import safekit.core.ha.farm.View;
-import safekit.core.protocol.bytes.Mismatch;
-import safekit.core.protocol.bytes.Refusal;
+import safekit.linux.concurrent.Deadline;
 import safekit.linux.net.Interfaces;
+import safekit.node.socket.HostNames;
 
 /**
  * Sets the virtual addresses and the kernel's rules of a farm on this node, so that each client is
@@ -25,7 +26,7 @@ import safekit.linux.net.Interfaces;
 final class Balancer implements FarmLink.Listener {
     private static final long LOOK_MILLIS = 250;
     private static final int LOOKS = 4;
-    private static final long COUNT_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final Duration COUNT_INTERVAL = Duration.ofSeconds(10);
 
     /** What this node does with packets for the virtual addresses. */
     private enum Mode {
@@ -53,9 +54,12 @@ final class Balancer implements FarmLink.Listener {
     private Mode mode = Mode.NOTHING;
     private View view = View.NONE;
     private boolean gathering;
-    private final Trouble trouble;
+
+    /** Why the kernel does not have the wanted rules; empty if it has them. */
+    private String failure = "";
+
     private long looks;
-    private long countAt = System.nanoTime();
+    private Deadline nextCount = Deadline.after(Duration.ZERO);
     private @Nullable FarmLink link;
 
     /** While INHERITING, the balancer whose rules are in effect, and its mode. */
@@ -66,7 +70,6 @@ final class Balancer implements FarmLink.Listener {
     Balancer(FarmSetup setup, FarmTraffic.Listener listener) throws IOException {
         this.setup = setup;
         this.listener = listener;
-        trouble = new Trouble(listener);
         networks = SharedNetwork.of(setup);
         boolean reset = setup.vip() != null && setup.vip().tcpReset();
         addresses = new SharedAddresses(networks, reset);
@@ -148,11 +151,9 @@ final class Balancer implements FarmLink.Listener {
                     rules.bring(wanted(), interfaces, true);
                     List<InetAddress> set = addresses.set(interfaces);
                     mode = Mode.SERVING;
-                    set.forEach(
-                            each ->
-                                    listener.log(
-                                            Message.VIRTUAL_IP_SET.line(
-                                                    "" + SharedNetwork.literal(each))));
+                    for (InetAddress each : set) {
+                        listener.log(Message.VIRTUAL_IP_SET.line("" + HostNames.literal(each)));
+                    }
                     return set;
                 });
     }
@@ -186,12 +187,8 @@ final class Balancer implements FarmLink.Listener {
                 });
     }
 
-    /**
-     * Tells when this node has left the farm's traffic and its connections are over.
-     *
-     * @param end tells it at this time of {@link System#nanoTime} in any case
-     */
-    void drain(Runnable whenDone, long end) {
+    /** Calls back when this node has left and its connections have ended, or at the deadline. */
+    void drain(Runnable whenDone, Deadline end) {
         thread.when(
                 () -> {
                     boolean left = settled() && !view.has(setup.self());
@@ -201,12 +198,8 @@ final class Balancer implements FarmLink.Listener {
                 end);
     }
 
-    /**
-     * Tells when this node has its share of the traffic.
-     *
-     * @param end tells it at this time in any case
-     */
-    void joined(Runnable whenDone, long end) {
+    /** Calls back when this node has its share of the traffic, or at the deadline. */
+    void joined(Runnable whenDone, Deadline end) {
         thread.when(() -> settled() && view.has(setup.self()), whenDone, end);
     }
 
@@ -223,7 +216,7 @@ final class Balancer implements FarmLink.Listener {
     }
 
     private boolean settled() {
-        return view.stage() == View.Stage.SETTLED && !trouble.lasts();
+        return view.stage() == View.Stage.SETTLED && !isFailing();
     }
 
     /** Prints which node answers which clients, as the kernel has it. */
@@ -307,14 +300,8 @@ final class Balancer implements FarmLink.Listener {
     }
 
     @Override
-    public void lostPeer(String address) {
-        listener.log(Message.PEER_CONTACT_LOST.line(address));
-    }
-
-    @Override
-    public void notUnderstood(String node, Refusal refusal) {
-        String why = Mismatch.ofFarmMember(node, refusal);
-        listener.log(Message.PRINT_EVENT.line(why).from("vipd"));
+    public void log(LogLine line) {
+        listener.log(line);
     }
 
     // ---- the thread
@@ -326,10 +313,13 @@ final class Balancer implements FarmLink.Listener {
         if (mode == Mode.INHERITING) {
             arrive();
         } else if (mode != Mode.NOTHING) {
-            rules.bring(wanted(), Interfaces.read(), trouble.lasts());
+            rules.bring(wanted(), Interfaces.read(), isFailing());
         }
-        trouble.ends();
-        toOthers().installed(view);
+        if (isFailing()) {
+            listener.log(Message.BALANCING_RESTORED.line(failure));
+            failure = "";
+        }
+        toOthers().transport().installed(view);
         if (view.stage() == View.Stage.SETTLED && view.number() > 0) {
             groups.tell(view, listener);
             clients.settled(view, neighbours);
@@ -356,7 +346,7 @@ final class Balancer implements FarmLink.Listener {
                 networks.stream().map(each -> each.own(each.link(interfaces))).toList();
         if (!now.equals(own)) {
             own = now;
-            toOthers().tell(now);
+            toOthers().transport().tell(now);
         }
     }
 
@@ -372,16 +362,16 @@ final class Balancer implements FarmLink.Listener {
 
     /** Repairs rules, addresses and interfaces that others have changed. */
     private void watch() throws IOException {
-        boolean waits = mode == Mode.INHERITING && !trouble.lasts();
+        boolean waits = mode == Mode.INHERITING && !isFailing();
         if (mode == Mode.NOTHING || waits) {
             return;
         }
         Interfaces interfaces = Interfaces.read();
         tellOthers(interfaces);
-        if (trouble.lasts()) {
+        if (isFailing()) {
             tryAgain();
         }
-        if (trouble.lasts()) {
+        if (isFailing()) {
             return;
         }
         String damage = rules.damage(interfaces);
@@ -393,7 +383,7 @@ final class Balancer implements FarmLink.Listener {
             count();
             for (InetAddress gone : addresses.missing(interfaces)) {
                 addresses.set(interfaces);
-                String what = "address " + SharedNetwork.literal(gone) + " was removed";
+                String what = "address " + HostNames.literal(gone) + " was removed";
                 listener.log(Message.BALANCING_RESTORED.line(what));
             }
         }
@@ -410,7 +400,7 @@ final class Balancer implements FarmLink.Listener {
             again.run();
         } finally {
             boolean replaced = view.members() != 0 && !view.has(setup.self());
-            boolean over = view.stage() == View.Stage.SETTLED && trouble.lasts();
+            boolean over = view.stage() == View.Stage.SETTLED && isFailing();
             if (over && mode == Mode.SERVING && addresses.holdBack(replaced)) {
                 listener.log(Message.BALANCING_FAILED.line("the other nodes answer for this one"));
             }
@@ -418,8 +408,8 @@ final class Balancer implements FarmLink.Listener {
     }
 
     private void count() throws IOException {
-        if (System.nanoTime() - countAt >= 0) {
-            countAt = System.nanoTime() + COUNT_NANOS;
+        if (nextCount.hasPassed()) {
+            nextCount = Deadline.after(COUNT_INTERVAL);
             addresses.counted().forEach(listener::resource);
         }
     }
@@ -429,6 +419,13 @@ final class Balancer implements FarmLink.Listener {
     }
 
     private void failed(String reason) {
-        trouble.begins(reason);
+        if (!reason.equals(failure)) {
+            listener.log(Message.BALANCING_FAILED.line(reason));
+        }
+        failure = reason;
+    }
+
+    private boolean isFailing() {
+        return !failure.isEmpty();
     }
 }

@@ -3,12 +3,14 @@ package safekit.node.farm;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Poll;
+import safekit.linux.concurrent.Threads;
 
 /** The thread of a {@link Balancer}. Any other thread may call the methods. */
 final class BalancerThread {
@@ -16,16 +18,10 @@ final class BalancerThread {
     private static final long LAST_TASK_SECONDS = 5;
 
     private final Consumer<String> failed;
-    private final ScheduledThreadPoolExecutor thread =
-            new ScheduledThreadPoolExecutor(
-                    1, Thread.ofPlatform().daemon().name("balancer").factory());
+    private final ScheduledExecutorService thread = Threads.scheduler("balancer");
 
     interface Task {
         void run() throws IOException;
-    }
-
-    interface Condition {
-        boolean holds() throws IOException;
     }
 
     /**
@@ -63,15 +59,13 @@ final class BalancerThread {
     }
 
     /**
-     * Runs {@code whenDone} as soon as the condition holds. When that cannot be found out now, it
-     * is tried again, because a module waits for the answer. Nothing is told after {@link #close}.
-     *
-     * @param end tells it at this time of {@link System#nanoTime} in any case
+     * Runs {@code whenDone} as soon as the condition holds, or at the deadline. A failed check is
+     * repeated, because the module is waiting for the answer. Nothing runs after {@link #close}.
      */
-    void when(Condition condition, Runnable whenDone, long end) {
+    void when(Poll.Condition<IOException> condition, Runnable whenDone, Deadline end) {
         run(
                 () -> {
-                    boolean over = System.nanoTime() - end >= 0;
+                    boolean over = end.hasPassed();
                     try {
                         over = over || condition.holds();
                     } finally {
@@ -94,28 +88,19 @@ final class BalancerThread {
 
     /** Runs a task and waits for its result. */
     <T> T await(Callable<T> task) throws IOException {
-        var asked = new FutureTask<>(task);
-        thread.execute(asked);
         try {
-            return asked.get();
+            return Interrupts.orFail("the balancer", () -> thread.submit(task).get());
         } catch (ExecutionException why) {
             if (why.getCause() instanceof IOException refused) {
                 throw refused;
             }
             throw new IllegalStateException("the balancer of the farm", why.getCause());
-        } catch (InterruptedException ended) {
-            Thread.currentThread().interrupt();
-            throw new IOException("the module ends", ended);
         }
     }
 
     /** Begins no more tasks, and waits for the one that runs. */
     void close() {
         thread.shutdownNow();
-        try {
-            boolean _ = thread.awaitTermination(LAST_TASK_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException hurried) {
-            Thread.currentThread().interrupt();
-        }
+        Interrupts.run(() -> thread.awaitTermination(LAST_TASK_SECONDS, TimeUnit.SECONDS));
     }
 }

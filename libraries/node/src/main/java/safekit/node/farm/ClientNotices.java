@@ -1,18 +1,33 @@
 package safekit.node.farm;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import safekit.core.config.IpAddress;
 import safekit.core.config.module.address.InterfaceConfig;
+import safekit.core.ha.balance.Flows;
 import safekit.core.ha.balance.Neighbour;
+import safekit.core.ha.balance.Plan;
+import safekit.core.ha.farm.Buckets;
 import safekit.core.ha.farm.View;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.net.Announce;
+import safekit.linux.net.Interface;
 import safekit.linux.net.Interfaces;
+import safekit.linux.net.MacAddress;
+import safekit.linux.net.NeighbourTable;
+import safekit.node.farm.SharedNetwork.Placed;
+import safekit.node.socket.HostNames;
 
 /**
- * Decides when clients are told which node answers them: after each change of the members, and
- * again as {@code arpreroute} says (docs/farm.md). Not thread-safe.
+ * Announces to clients which node answers them: after each membership change, and again according
+ * to {@code arpreroute} (docs/farm.md). Only one node broadcasts, because a broadcast moves all
+ * clients there. Then each node notifies those of its own clients that it knows. Not thread-safe.
  */
 final class ClientNotices {
     /** After this time everybody is told again, because one frame can be lost. */
@@ -72,14 +87,14 @@ final class ClientNotices {
         for (SharedNetwork network : networks) {
             InterfaceConfig pace = network.configured();
             if (pace.arpReroute()) {
-                long end = System.nanoTime() + pace.arpElapse().toNanos();
+                Deadline end = Deadline.after(pace.arpElapse());
                 later(pace.arpInterval().toMillis(), () -> again(view.members(), network, end));
             }
         }
     }
 
-    private void again(long of, SharedNetwork network, long end) {
-        if (of == members && System.nanoTime() - end < 0) {
+    private void again(long of, SharedNetwork network, Deadline end) {
+        if (of == members && !end.hasPassed()) {
             tell(of, List.of(network), true);
             later(OWN_MILLIS.getFirst(), () -> tell(of, List.of(network), false));
             later(network.configured().arpInterval().toMillis(), () -> again(of, network, end));
@@ -99,9 +114,9 @@ final class ClientNotices {
             Interfaces interfaces = Interfaces.read();
             for (SharedNetwork network : to) {
                 if (everybody && lowest) {
-                    Announcer.toAll(network, interfaces);
+                    announceToAll(network, interfaces);
                 } else if (!everybody) {
-                    Announcer.toOwn(network, interfaces, groups.owners(members), servers);
+                    announceToOwn(network, interfaces);
                 }
             }
         } catch (IOException lost) {
@@ -111,5 +126,51 @@ final class ClientNotices {
 
     private void later(long millis, Runnable task) {
         var _ = thread.schedule(task, millis, TimeUnit.MILLISECONDS);
+    }
+
+    /** Announces the virtual addresses to everybody on the network. */
+    private static void announceToAll(SharedNetwork network, Interfaces interfaces)
+            throws IOException {
+        Interface link = network.link(interfaces);
+        if (link == null || !link.ethernet()) {
+            return;
+        }
+        for (Placed placed : network.addresses()) {
+            if (network.directed()) {
+                Announce.once(link.name(), placed.address());
+            } else {
+                MacAddress virtual = MacAddress.parse(network.virtualMac());
+                Announce.to(link, placed.address(), virtual, Set.of(MacAddress.BROADCAST));
+            }
+        }
+    }
+
+    /** Announces the virtual addresses to this node's clients, but not to the farm's servers. */
+    private void announceToOwn(SharedNetwork network, Interfaces interfaces) throws IOException {
+        Interface link = network.link(interfaces);
+        if (link == null || !link.ethernet() || !network.directed()) {
+            return;
+        }
+        Plan plan = network.plan(link);
+        List<Buckets> owners = groups.owners(members);
+        Set<String> serverMacs = servers.stream().map(Neighbour::mac).collect(Collectors.toSet());
+        List<NeighbourTable.Entry> clients =
+                NeighbourTable.of(link).stream()
+                        .filter(each -> !serverMacs.contains(each.mac().toString()))
+                        .toList();
+        for (Placed placed : network.addresses()) {
+            IpAddress address = placed.literal();
+            var ours = new ArrayList<MacAddress>();
+            for (NeighbourTable.Entry client : clients) {
+                IpAddress asker = HostNames.literal(client.address());
+                if (asker.isSix() == address.isSix()
+                        && Flows.answers(plan, owners, address, asker)) {
+                    ours.add(client.mac());
+                }
+            }
+            if (!ours.isEmpty()) {
+                Announce.to(link, placed.address(), MacAddress.NONE, ours);
+            }
+        }
     }
 }

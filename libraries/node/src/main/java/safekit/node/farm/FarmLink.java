@@ -9,9 +9,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import safekit.core.diagnostics.message.LogLine;
+import safekit.core.diagnostics.message.Message;
 import safekit.core.ha.balance.Neighbour;
 import safekit.core.ha.balance.PinnedConnection;
 import safekit.core.ha.farm.View;
+import safekit.core.protocol.bytes.Mismatch;
 import safekit.core.protocol.bytes.Refusal;
 import safekit.core.protocol.bytes.Refused;
 import safekit.core.protocol.wire.Envelope;
@@ -34,7 +37,7 @@ final class FarmLink implements MembershipTransport.Listener {
     interface Listener {
         /**
          * The members agreed on this view. The listener puts it into effect and then calls {@link
-         * FarmLink#installed}.
+         * MembershipTransport#installed}.
          *
          * @param alive the living nodes, bit n = node n
          */
@@ -46,11 +49,8 @@ final class FarmLink implements MembershipTransport.Listener {
         /** The node with this number was silent for too long on all networks. */
         void lostNode(int node);
 
-        /** A node was silent for too long on one network, where it has this address. */
-        void lostPeer(String address);
-
-        /** Messages of the named node arrive and are refused. This is told once for each reason. */
-        void notUnderstood(String node, Refusal refusal);
+        /** Writes a line to the module's log. */
+        void log(LogLine line);
     }
 
     /** How often the conversation calls {@link #turn} in each pulse of the membership. */
@@ -90,19 +90,9 @@ final class FarmLink implements MembershipTransport.Listener {
         search.start();
     }
 
-    /** Whether this node wants a share of the traffic. */
-    void open(boolean on) {
-        conversation.open(on);
-    }
-
-    /** Confirms that the view of {@link Listener#install} is in effect. */
-    void installed(View view) {
-        conversation.installed(view);
-    }
-
-    /** Tells the other members the interfaces of this node. */
-    void tell(List<Neighbour> own) {
-        conversation.tell(own);
+    /** The membership protocol of the farm. */
+    MembershipTransport transport() {
+        return conversation;
     }
 
     /**
@@ -123,11 +113,6 @@ final class FarmLink implements MembershipTransport.Listener {
     /** The names of the other living nodes. */
     List<String> living() {
         return setup.names(living & ~(1L << setup.self()));
-    }
-
-    /** How many datagrams were refused. */
-    long refused() {
-        return conversation.refused();
     }
 
     /** Stops sending and frees the ports. */
@@ -183,23 +168,20 @@ final class FarmLink implements MembershipTransport.Listener {
 
     @Override
     public void lostPeer(String address) {
-        listener.lostPeer(address);
+        listener.log(Message.PEER_CONTACT_LOST.line(address));
     }
 
     @Override
     public void refused(InetAddress from, Refusal refusal) {
         for (LanRoutes lan : setup.addresses().known()) {
-            lan.peers()
-                    .forEach(
-                            (node, at) -> {
-                                boolean peer = at.getAddress().equals(from);
-                                String name = setup.nodes().get(node);
-                                if (peer
-                                        && refusal.isSignOfLife()
-                                        && told.add(name + " " + refusal.reason())) {
-                                    listener.notUnderstood(name, refusal);
-                                }
-                            });
+            for (var peer : lan.peers().entrySet()) {
+                String name = setup.nodes().get(peer.getKey());
+                boolean isSender = peer.getValue().getAddress().equals(from);
+                if (isSender && refusal.isSignOfLife() && told.add(name + " " + refusal.reason())) {
+                    String why = Mismatch.ofFarmMember(name, refusal);
+                    listener.log(Message.PRINT_EVENT.line(why).from("vipd"));
+                }
+            }
         }
     }
 }

@@ -89,18 +89,13 @@ public record FarmSetup(
                         farm.mlostCount(),
                         farm.slostCount(),
                         true);
+        var members = new LanRoutes.Members(nodes, self);
+        int port = farm.port(speaker.moduleId());
         return new FarmSetup(
                 speaker.module(),
                 nodes,
                 new MembershipTransport.Setup(identity, key, speaker.incarnation(), membership),
-                new AddressBook(
-                        missing ->
-                                LanRoutes.of(
-                                        cluster,
-                                        lans,
-                                        new LanRoutes.Members(nodes, self),
-                                        farm.port(speaker.moduleId()),
-                                        missing)),
+                new AddressBook(missing -> LanRoutes.of(cluster, lans, members, port, missing)),
                 vip,
                 resolved);
     }

@@ -1,10 +1,10 @@
 package safekit.node.farm;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import safekit.core.ha.balance.Tables;
 import safekit.core.ha.farm.Buckets;
 import safekit.linux.net.Nft;
@@ -65,10 +65,6 @@ final class FarmTables {
 
     /** The owners of these buckets, written like those of {@link #owners}. */
     static int[] numbers(Buckets buckets) {
-        List<Integer> owners = new ArrayList<>();
-        for (int bucket = 0; bucket < Buckets.COUNT; bucket++) {
-            owners.add(buckets.owner(bucket) + 1);
-        }
-        return owners.stream().mapToInt(Integer::intValue).toArray();
+        return IntStream.range(0, Buckets.COUNT).map(bucket -> buckets.owner(bucket) + 1).toArray();
     }
 }

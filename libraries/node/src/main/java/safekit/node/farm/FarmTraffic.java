@@ -1,13 +1,16 @@
 package safekit.node.farm;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import safekit.core.config.module.address.Group;
 import safekit.core.diagnostics.message.LogLine;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Poll;
 import safekit.linux.net.Nft;
 
 /**
@@ -63,7 +66,7 @@ public final class FarmTraffic {
     private boolean taken;
     private boolean dropped;
     private boolean ending;
-    private long droppedAt;
+    private Deadline grace = Deadline.after(Duration.ZERO);
 
     /** Whether this node can answer clients. Only then scripts may open the traffic. */
     private boolean serving;
@@ -72,17 +75,7 @@ public final class FarmTraffic {
      * Somebody who waits until this node has its share, or has left. The wait goes on when the
      * module moves to another cluster.
      */
-    private static final class Wait {
-        private final boolean forShare;
-        private final Runnable whenDone;
-        private final long end;
-
-        Wait(boolean forShare, Runnable whenDone, long millis) {
-            this.forShare = forShare;
-            this.whenDone = whenDone;
-            end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-        }
-    }
+    private record Wait(boolean forShare, Runnable whenDone, Deadline end) {}
 
     private FarmTraffic(FarmSetup setup, Listener listener, Balancer balancer, FarmLink link) {
         this.setup = setup;
@@ -131,11 +124,11 @@ public final class FarmTraffic {
         var newLink = new FarmLink(next, newBalancer);
         newBalancer.succeed(balancer);
         link.close();
-        refusedBefore += link.refused();
+        refusedBefore += link.transport().refused();
         balancer = newBalancer;
         link = newLink;
         newBalancer.start(newLink);
-        newLink.open(sharing);
+        newLink.transport().open(sharing);
         newLink.start();
         waits.forEach(this::ask);
     }
@@ -152,7 +145,7 @@ public final class FarmTraffic {
 
     private synchronized void share(boolean on) {
         sharing = on;
-        link.open(on);
+        link.transport().open(on);
     }
 
     /**
@@ -187,7 +180,7 @@ public final class FarmTraffic {
      * Tells when this node has its share of the traffic, after {@link #JOIN_MILLIS} at the latest.
      */
     public void joined(Runnable whenDone) {
-        await(new Wait(true, whenDone, JOIN_MILLIS));
+        await(new Wait(true, whenDone, Deadline.after(Duration.ofMillis(JOIN_MILLIS))));
     }
 
     private synchronized void await(Wait wait) {
@@ -216,7 +209,7 @@ public final class FarmTraffic {
      */
     public void close(Runnable whenDone) {
         share(false);
-        await(new Wait(false, whenDone, DRAIN_MILLIS));
+        await(new Wait(false, whenDone, Deadline.after(Duration.ofMillis(DRAIN_MILLIS))));
     }
 
     /**
@@ -226,7 +219,7 @@ public final class FarmTraffic {
         serving = false;
         share(false);
         balancer.drop();
-        droppedAt = System.nanoTime();
+        grace = Deadline.after(Duration.ofMillis(GRACE_MILLIS));
         dropped = true;
     }
 
@@ -238,15 +231,10 @@ public final class FarmTraffic {
      *     possible
      */
     public void setGroups(List<String> words, Consumer<String> answer) {
+        List<Group> groups = setup.vip() == null ? List.of() : setup.vip().groups();
         for (String word : words) {
-            boolean known =
-                    word.equals("all")
-                            || word.equals("none")
-                            || (setup.vip() != null
-                                    && setup.vip().groups().stream()
-                                            .map(Group::name)
-                                            .anyMatch(word::equals));
-            if (!known) {
+            boolean isGroup = groups.stream().map(Group::name).anyMatch(word::equals);
+            if (!isGroup && !word.equals("all") && !word.equals("none")) {
                 answer.accept(word + " is neither all nor none nor a group");
                 return;
             }
@@ -269,7 +257,7 @@ public final class FarmTraffic {
 
     /** How many datagrams were refused. */
     public long refused() {
-        return refusedBefore + link.refused();
+        return refusedBefore + link.transport().refused();
     }
 
     /**
@@ -278,20 +266,21 @@ public final class FarmTraffic {
      */
     public void end() throws IOException {
         try {
-            long graceEnd;
+            Deadline graceEnd;
             synchronized (this) {
                 ending = true;
                 if (taken && !dropped) {
                     drop();
                 }
-                graceEnd = droppedAt + TimeUnit.MILLISECONDS.toNanos(GRACE_MILLIS);
+                graceEnd = grace;
             }
-            if (balancer.forwards()) {
-                TimeUnit.NANOSECONDS.sleep(graceEnd - System.nanoTime());
-            }
-            balancer.forget();
-        } catch (InterruptedException hurried) {
-            Thread.currentThread().interrupt();
+            Interrupts.run(
+                    () -> {
+                        if (balancer.forwards() && !graceEnd.hasPassed()) {
+                            Poll.sleep(graceEnd.remaining());
+                        }
+                        balancer.forget();
+                    });
         } finally {
             link.close();
             balancer.close();

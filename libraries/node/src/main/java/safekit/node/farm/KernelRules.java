@@ -164,6 +164,7 @@ final class KernelRules {
             for (int group = 0; group < groups.size(); group++) {
                 int[] owners = FarmTables.owners(plan.table(), group);
                 int self = plan.own().node() + 1;
+                long owned = Arrays.stream(owners).filter(each -> each == self).count();
                 text.append(
                         "%s_0 %s%nBitmap:%s%n%s%nshare=%d%%%n"
                                 .formatted(
@@ -171,11 +172,7 @@ final class KernelRules {
                                         plan.device(),
                                         Bitmap.of(owners, self, plan.directed()),
                                         Bitmap.exact(owners),
-                                        100L
-                                                * Arrays.stream(owners)
-                                                        .filter(each -> each == self)
-                                                        .count()
-                                                / owners.length));
+                                        100 * owned / owners.length));
             }
         }
         return text.toString();

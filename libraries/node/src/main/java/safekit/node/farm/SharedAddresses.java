@@ -9,12 +9,12 @@ import java.util.TreeMap;
 import safekit.core.config.IpAddress;
 import safekit.core.ha.balance.PinnedConnection;
 import safekit.linux.net.Interface;
-import safekit.linux.net.InterfaceAddress;
 import safekit.linux.net.Interfaces;
 import safekit.linux.net.Promiscuous;
 import safekit.linux.net.TcpConnections;
 import safekit.linux.net.VirtualAddress;
 import safekit.node.farm.SharedNetwork.Placed;
+import safekit.node.socket.HostNames;
 
 /**
  * Sets and removes the virtual addresses of a farm on this node, and knows their connections. Not
@@ -105,13 +105,11 @@ final class SharedAddresses {
     private boolean remove(List<SharedNetwork> from) throws IOException {
         Interfaces interfaces = Interfaces.read();
         boolean any = false;
-        for (SharedNetwork network : from) {
-            for (Placed placed : network.addresses()) {
-                Interface owner = interfaces.owning(placed.address());
-                if (owner != null) {
-                    remove(owner, placed.address());
-                    any = true;
-                }
+        for (Placed placed : addressesOf(from)) {
+            Interface owner = interfaces.owning(placed.address());
+            if (owner != null) {
+                remove(owner, placed.address());
+                any = true;
             }
         }
         release();
@@ -132,21 +130,15 @@ final class SharedAddresses {
                 TcpConnections.reset(address);
             }
         } finally { // The address goes also when its clients cannot be told.
-            for (InterfaceAddress own : link.addresses()) {
-                if (own.address().equals(address)) {
-                    new VirtualAddress(link.name(), address, own.prefixLength(), false).remove();
-                }
-            }
+            VirtualAddress.removeFrom(link, address);
         }
     }
 
     /** How many connections are not over. */
     int unfinished() throws IOException {
         int count = 0;
-        for (SharedNetwork network : networks) {
-            for (Placed placed : network.addresses()) {
-                count += TcpConnections.unfinished(placed.address());
-            }
+        for (Placed placed : addressesOf(networks)) {
+            count += TcpConnections.unfinished(placed.address());
         }
         return count;
     }
@@ -157,12 +149,10 @@ final class SharedAddresses {
      */
     Map<String, String> counted() throws IOException {
         var counts = new TreeMap<String, String>();
-        for (SharedNetwork network : networks) {
-            for (Placed placed : network.addresses()) {
-                if (placed.counted()) {
-                    int count = TcpConnections.count(placed.address());
-                    counts.put("connections." + placed.literal(), "" + count);
-                }
+        for (Placed placed : addressesOf(networks)) {
+            if (placed.counted()) {
+                int count = TcpConnections.count(placed.address());
+                counts.put("connections." + placed.literal(), "" + count);
             }
         }
         return counts;
@@ -175,17 +165,17 @@ final class SharedAddresses {
      */
     List<PinnedConnection> connections(int self) throws IOException {
         var all = new ArrayList<PinnedConnection>();
-        for (SharedNetwork network : networks) {
-            for (Placed placed : network.addresses()) {
-                for (TcpConnections.Flow flow : TcpConnections.list(placed.address())) {
-                    IpAddress client = SharedNetwork.literal(flow.client().getAddress());
-                    int port = flow.client().getPort();
-                    all.add(
-                            new PinnedConnection(
-                                    placed.literal(), flow.port(), client, port, self));
-                }
+        for (Placed placed : addressesOf(networks)) {
+            for (TcpConnections.Flow flow : TcpConnections.list(placed.address())) {
+                IpAddress client = HostNames.literal(flow.client().getAddress());
+                int port = flow.client().getPort();
+                all.add(new PinnedConnection(placed.literal(), flow.port(), client, port, self));
             }
         }
         return all;
+    }
+
+    private static List<Placed> addressesOf(List<SharedNetwork> networks) {
+        return networks.stream().flatMap(each -> each.addresses().stream()).toList();
     }
 }

@@ -5,7 +5,6 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.IpAddress;
 import safekit.core.config.module.address.AddressHolder;
@@ -20,6 +19,7 @@ import safekit.linux.net.InterfaceAddress;
 import safekit.linux.net.Interfaces;
 import safekit.linux.net.MacAddress;
 import safekit.linux.net.VirtualAddress;
+import safekit.node.socket.HostNames;
 
 /**
  * The addresses of one {@code <virtual_interface>}, all on one interface of this node, and how
@@ -77,18 +77,11 @@ record SharedNetwork(
             all.add(
                     new Placed(
                             address,
-                            literal(address),
+                            HostNames.literal(address),
                             virtual.netmaskLength(),
                             virtual.connections()));
         }
         return all;
-    }
-
-    static IpAddress literal(InetAddress address) {
-        String text = address.getHostAddress();
-        int scope = text.indexOf('%');
-        return Objects.requireNonNull(
-                IpAddress.parse(scope < 0 ? text : text.substring(0, scope)), text);
     }
 
     boolean directed() {
@@ -116,7 +109,7 @@ record SharedNetwork(
     private @Nullable IpAddress own(Interface link, boolean six) {
         IpAddress found = null;
         for (InterfaceAddress each : link.addresses()) {
-            IpAddress address = literal(each.address());
+            IpAddress address = HostNames.literal(each.address());
             // Before Linux 5.18 nobody can tell which program has set an IPv6 address.
             boolean virtual = each.ours() || setup.resolved().containsValue(each.address());
             if (virtual || address.isSix() != six) {
@@ -179,7 +172,8 @@ record SharedNetwork(
         String meant = rule.virtualAddress();
         InetAddress named = setup.resolved().get(meant);
         return meant.equals(Group.Rule.ANY_ADDRESS)
-                || address.equals(named == null ? IpAddress.parse(meant) : literal(named));
+                || address.equals(
+                        named == null ? IpAddress.parse(meant) : HostNames.literal(named));
     }
 
     /** The virtual MAC address: as configured, else 5a:fe and the end of the first address. */
@@ -195,13 +189,7 @@ record SharedNetwork(
     /** How this address is set on the interface. */
     static VirtualAddress on(Interface link, Placed placed) {
         int prefix =
-                placed.netmask() > 0
-                        ? placed.netmask()
-                        : link.addresses().stream()
-                                .filter(own -> !own.ours() && own.sameNetwork(placed.address()))
-                                .mapToInt(InterfaceAddress::prefixLength)
-                                .max()
-                                .orElse(8 * placed.address().getAddress().length);
+                placed.netmask() > 0 ? placed.netmask() : link.prefixLengthFor(placed.address());
         return new VirtualAddress(link.name(), placed.address(), prefix, false);
     }
 }

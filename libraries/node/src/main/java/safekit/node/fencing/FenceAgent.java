@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import safekit.core.config.module.network.FenceMetadata;
 import safekit.core.config.module.network.Fencing;
 import safekit.core.diagnostics.support.AgentOutput;
+import safekit.linux.concurrent.Threads;
 
 /**
  * An installed fence agent. It gets its parameters as {@code name=value} lines on standard input,
@@ -159,7 +160,7 @@ public record FenceAgent(Path program) {
         private final Thread reader;
 
         Capture(InputStream pipe) {
-            reader = Thread.ofPlatform().daemon().name("fence output").start(() -> read(pipe));
+            reader = Threads.start("fence output", () -> read(pipe));
         }
 
         private void read(InputStream pipe) {

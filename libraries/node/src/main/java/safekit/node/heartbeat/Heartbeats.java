@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,10 +24,14 @@ import safekit.core.protocol.wire.Envelope;
 import safekit.core.protocol.wire.HeartbeatCodec;
 import safekit.core.protocol.wire.Identity;
 import safekit.core.protocol.wire.Kind;
+import safekit.core.protocol.wire.ReplayWindow;
 import safekit.core.protocol.wire.ResourcesCodec;
 import safekit.core.protocol.wire.RivalCodec;
 import safekit.core.protocol.wire.RivalKey;
 import safekit.core.protocol.wire.Seals;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Threads;
 import safekit.node.socket.LanSocket;
 
 /**
@@ -93,7 +98,7 @@ public final class Heartbeats implements AutoCloseable {
             present[channel.lan] = channel.socket.isOpen();
             listener.localAddress(channel.ident(), present[channel.lan]);
         }
-        thread = Thread.ofPlatform().daemon().name("heartbeats").unstarted(this::run);
+        thread = Threads.start("heartbeats", this::run);
     }
 
     /**
@@ -111,11 +116,7 @@ public final class Heartbeats implements AutoCloseable {
             long proxySpeaker,
             Listener listener)
             throws IOException {
-        var heartbeats =
-                new Heartbeats(
-                        identity, key, routes, proxySpeaker, listener, Selector.open(), null);
-        heartbeats.thread.start();
-        return heartbeats;
+        return new Heartbeats(identity, key, routes, proxySpeaker, listener, Selector.open(), null);
     }
 
     /**
@@ -126,9 +127,7 @@ public final class Heartbeats implements AutoCloseable {
             throws IOException {
         Selector next = Selector.open(); // When this fails, the old sockets go on.
         close();
-        var heartbeats = new Heartbeats(to, key, routes, proxySpeaker, listener, next, this);
-        heartbeats.thread.start();
-        return heartbeats;
+        return new Heartbeats(to, key, routes, proxySpeaker, listener, next, this);
     }
 
     private @Nullable HeartbeatChannel channel(String ident) {
@@ -200,37 +199,16 @@ public final class Heartbeats implements AutoCloseable {
         }
     }
 
-    /**
-     * How many datagrams were refused for each reason, with the newest example of each, for people.
-     */
-    public String refusals() {
-        var text = new StringBuilder();
-        synchronized (drops) {
-            for (Refusal.Reason reason : Refusal.Reason.values()) {
-                if (drops.of(reason) > 0) {
-                    text.append(
-                            "%s %d (%s)%n"
-                                    .formatted(reason, drops.of(reason), drops.sentence(reason)));
-                }
-            }
-        }
-        return text.toString();
-    }
-
     /** Stops receiving and frees the ports. */
     @Override
     public void close() {
         closed = true;
         selector.wakeup();
-        try {
-            thread.join(TimeUnit.SECONDS.toMillis(5));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Interrupts.run(() -> thread.join(TimeUnit.SECONDS.toMillis(5)));
     }
 
     private void run() {
-        long lookAt = System.nanoTime();
+        Deadline nextCheck = Deadline.after(Duration.ZERO);
         try (selector) {
             while (!closed) {
                 selector.select(LOOK_MILLIS);
@@ -238,8 +216,8 @@ public final class Heartbeats implements AutoCloseable {
                     receive((HeartbeatChannel) key.attachment());
                 }
                 selector.selectedKeys().clear();
-                if (System.nanoTime() - lookAt >= 0) {
-                    lookAt = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS);
+                if (nextCheck.hasPassed()) {
+                    nextCheck = Deadline.after(Duration.ofMillis(LOOK_MILLIS));
                     look();
                 }
             }
@@ -332,6 +310,31 @@ public final class Heartbeats implements AutoCloseable {
                 present[channel.lan] = open;
                 listener.localAddress(channel.ident(), open);
             }
+        }
+    }
+
+    /**
+     * The heartbeats on one network. One thread opens, closes and reads the socket; another sends.
+     */
+    private record HeartbeatChannel(
+            int lan,
+            Route route,
+            LanSocket socket,
+            ReplayWindow heartbeats,
+            ReplayWindow resources,
+            ReplayWindow rivals) {
+
+        HeartbeatChannel(int lan, Route route, LanSocket socket) {
+            this(lan, route, socket, new ReplayWindow(), new ReplayWindow(), new ReplayWindow());
+        }
+
+        /** The same heartbeat with other addresses. Beats that came here are refused there. */
+        HeartbeatChannel on(int number, Route next, LanSocket nextSocket) {
+            return new HeartbeatChannel(number, next, nextSocket, heartbeats, resources, rivals);
+        }
+
+        String ident() {
+            return route.ident();
         }
     }
 }

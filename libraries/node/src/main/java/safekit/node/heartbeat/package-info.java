@@ -9,8 +9,7 @@
  * <ul>
  *   <li>{@link safekit.node.heartbeat.Heartbeats}: all sockets of one module and their thread
  *   <li>{@link safekit.node.heartbeat.Route}: addresses of one lan
- *   <li>{@link safekit.node.heartbeat.HeartbeatChannel}: one lan with its {@link
- *       safekit.node.socket.LanSocket}
+ *   <li>{@code Heartbeats.HeartbeatChannel}: one lan with its {@link safekit.node.socket.LanSocket}
  *   <li>{@link safekit.node.heartbeat.Listener}: who is told
  * </ul>
  */

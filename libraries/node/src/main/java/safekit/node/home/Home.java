@@ -61,11 +61,6 @@ public record Home(Path safe, Path var) {
         return var.resolve("log.db");
     }
 
-    /** The list of modules installed on this node. */
-    public Path nodeResources() {
-        return var.resolve("resource.db");
-    }
-
     public ModuleHome module(String name) {
         return new ModuleHome(this, name);
     }

@@ -29,7 +29,7 @@ public final class Answer {
 
     /** Tells the caller that its request has arrived, so that it goes on waiting. */
     public void acknowledge() {
-        send(new Output(1, new byte[0]));
+        pass(new Output(1, new byte[0]));
     }
 
     /** Writes a line to the caller's standard output. */
@@ -44,18 +44,6 @@ public final class Answer {
 
     /** Passes on the output of another program or process as it is. */
     public void pass(Output output) {
-        send(output);
-    }
-
-    /** Writes bytes to the caller's standard output (1) or standard error (2). */
-    public void bytes(int stream, byte[] bytes) {
-        for (int at = 0; at < bytes.length; at += PIECE) {
-            int end = Math.min(bytes.length, at + PIECE);
-            send(new Output(stream, Arrays.copyOfRange(bytes, at, end)));
-        }
-    }
-
-    private void send(Output output) {
         if (abandoned) {
             return;
         }
@@ -63,6 +51,14 @@ public final class Answer {
             connection.send(output);
         } catch (IOException e) {
             abandoned = true;
+        }
+    }
+
+    /** Writes bytes to the caller's standard output (1) or standard error (2). */
+    public void bytes(int stream, byte[] bytes) {
+        for (int at = 0; at < bytes.length; at += PIECE) {
+            int end = Math.min(bytes.length, at + PIECE);
+            pass(new Output(stream, Arrays.copyOfRange(bytes, at, end)));
         }
     }
 

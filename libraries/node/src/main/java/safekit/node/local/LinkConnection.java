@@ -29,6 +29,7 @@ import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.core.protocol.wire.ClusterKey;
 import safekit.core.protocol.wire.KeyExchange;
 import safekit.core.protocol.wire.Sealer;
+import safekit.linux.concurrent.Deadline;
 
 /**
  * One end of an encrypted connection to the safeadmin of another node. A peer that takes nothing
@@ -66,13 +67,15 @@ public final class LinkConnection implements MessageChannel {
     private volatile Duration readTimeout = FOR_EVER;
     private final LinkSeal outgoing;
     private final LinkSeal incoming;
+    private final Duration handshakeTimeout;
 
     /**
      * @param limit for the whole handshake, in whatever pieces its bytes arrive
      */
     private LinkConnection(SocketChannel socket, ClusterKey key, boolean calls, Duration limit)
             throws IOException, Refused {
-        var deadline = new Deadline(limit, System.nanoTime());
+        Deadline deadline = Deadline.after(limit);
+        handshakeTimeout = limit;
         this.socket = socket;
         socket.configureBlocking(false);
         socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
@@ -97,17 +100,6 @@ public final class LinkConnection implements MessageChannel {
         } catch (IOException | Refused | RuntimeException e) {
             close();
             throw e;
-        }
-    }
-
-    /** A time limit that began at {@code since}, a value of {@link System#nanoTime}. */
-    private record Deadline(Duration limit, long since) {
-        Duration left() throws SocketTimeoutException {
-            Duration left = limit.minusNanos(System.nanoTime() - since);
-            if (left.toMillis() <= 0) {
-                throw timeout(limit);
-            }
-            return left;
         }
     }
 
@@ -252,7 +244,11 @@ public final class LinkConnection implements MessageChannel {
     private byte[] read(int length, Deadline deadline) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(length);
         while (!fill(bytes)) {
-            boolean _ = await(readable, deadline.left());
+            Duration left = deadline.remaining();
+            if (left.toMillis() == 0) {
+                throw timeout(handshakeTimeout);
+            }
+            boolean _ = await(readable, left);
         }
         return bytes.array();
     }

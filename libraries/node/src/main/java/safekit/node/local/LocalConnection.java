@@ -1,7 +1,6 @@
 package safekit.node.local;
 
 import java.io.IOException;
-import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
@@ -24,14 +23,7 @@ public final class LocalConnection implements MessageChannel {
     }
 
     public static LocalConnection to(Path socket) throws IOException {
-        SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
-        try {
-            channel.connect(UnixDomainSocketAddress.of(socket));
-        } catch (IOException e) {
-            channel.close();
-            throw e;
-        }
-        return new LocalConnection(channel);
+        return new LocalConnection(SocketChannel.open(UnixDomainSocketAddress.of(socket)));
     }
 
     @Override
@@ -62,10 +54,6 @@ public final class LocalConnection implements MessageChannel {
         } catch (BadLocalMessage e) {
             throw new IOException(e.getMessage(), e);
         }
-    }
-
-    boolean isConnected() {
-        return channel.isConnected();
     }
 
     /** The name of the user at the other end. A name service may be asked for it. */

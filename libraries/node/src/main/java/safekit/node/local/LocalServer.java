@@ -3,14 +3,14 @@ package safekit.node.local;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
-import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.time.Duration;
+import safekit.linux.concurrent.Poll;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.file.FileTree;
 import safekit.linux.file.SpaceReserve;
 
@@ -21,7 +21,7 @@ import safekit.linux.file.SpaceReserve;
 public final class LocalServer implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(LocalServer.class.getName());
 
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
 
     private final Path socket;
     private final ServerSocketChannel listener;
@@ -31,6 +31,7 @@ public final class LocalServer implements AutoCloseable {
         this.socket = socket;
         this.listener = listener;
         this.handler = handler;
+        Threads.start("accept " + socket.getFileName(), this::accept);
     }
 
     /**
@@ -50,14 +51,14 @@ public final class LocalServer implements AutoCloseable {
         Files.createDirectories(FileTree.parent(socket));
         ServerSocketChannel listener = listen(socket);
         SocketGroup.maintain(socket, group, listener::isOpen);
-        return start(socket, listener, handler);
+        return new LocalServer(socket, listener, handler);
     }
 
     /** Listens for root only, in place of whoever listened on this path before. */
     public static LocalServer openForRoot(Path socket, Answer.Handler handler) throws IOException {
         ServerSocketChannel listener = listen(socket);
         Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-------"));
-        return start(socket, listener, handler);
+        return new LocalServer(socket, listener, handler);
     }
 
     private static ServerSocketChannel listen(Path socket) throws IOException {
@@ -67,16 +68,9 @@ public final class LocalServer implements AutoCloseable {
         return listener;
     }
 
-    private static LocalServer start(
-            Path socket, ServerSocketChannel listener, Answer.Handler handler) {
-        LocalServer server = new LocalServer(socket, listener, handler);
-        Thread.ofPlatform().name("accept " + socket.getFileName()).daemon().start(server::accept);
-        return server;
-    }
-
     private static boolean answers(Path socket) {
-        try (LocalConnection connection = LocalConnection.to(socket)) {
-            return connection.isConnected();
+        try (var _ = LocalConnection.to(socket)) {
+            return true;
         } catch (IOException e) {
             return false;
         }
@@ -86,15 +80,13 @@ public final class LocalServer implements AutoCloseable {
         while (true) {
             try {
                 begin(listener.accept());
-            } catch (AsynchronousCloseException e) {
-                return;
             } catch (IOException e) {
                 if (!listener.isOpen()) {
                     return;
                 }
                 LOG.log(System.Logger.Level.WARNING, "a connection was not accepted: {0}", e);
                 // No file descriptor is free, for example: the connection waits.
-                LockSupport.parkNanos(PAUSE_NANOS);
+                Poll.pause(RETRY_INTERVAL);
             }
         }
     }
@@ -105,25 +97,20 @@ public final class LocalServer implements AutoCloseable {
      */
     private void begin(SocketChannel channel) throws IOException {
         try {
-            Thread.ofPlatform()
-                    .name("serve " + socket.getFileName())
-                    .daemon()
-                    .start(() -> serve(channel));
+            Threads.start("serve " + socket.getFileName(), () -> serve(channel));
         } catch (OutOfMemoryError noThread) {
             channel.close();
             throw new IOException("no thread can be started", noThread);
         }
     }
 
-    private void serve(SocketChannel channel) {
+    private void serve(SocketChannel channel) throws InterruptedException {
         try (LocalConnection connection = new LocalConnection(channel)) {
             Answer answer = new Answer(connection, connection::user);
             RequestLoop.run(
                     "" + socket.getFileName(), connection, answer, handler, this::isReplaced);
         } catch (IOException e) {
             LOG.log(System.Logger.Level.DEBUG, "a connection ended: {0}", e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.protocol.local.LocalMessage;
 import safekit.core.protocol.local.LocalMessage.Exit;
 import safekit.core.protocol.local.LocalMessage.Request;
+import safekit.linux.concurrent.Threads;
 
 /** Answers the requests of one connection, one after the other. */
 public final class RequestLoop {
@@ -31,10 +32,7 @@ public final class RequestLoop {
             BooleanSupplier ended)
             throws IOException, InterruptedException {
         BlockingQueue<Next> requests = new LinkedBlockingQueue<>();
-        Thread.ofPlatform()
-                .name("read " + name)
-                .daemon()
-                .start(() -> read(connection, requests, answer));
+        Threads.start("read " + name, () -> read(connection, requests, answer));
         Request request = requests.take().request();
         while (request != null && !ended.getAsBoolean()) {
             connection.send(new Exit(CommandGuard.answer(handler, request, answer)));

@@ -8,8 +8,9 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import safekit.linux.concurrent.Poll;
+import safekit.linux.concurrent.Threads;
 
 /**
  * Lets root and one group connect to a socket, and follows the group when it is created, renumbered
@@ -30,10 +31,7 @@ public final class SocketGroup {
             throws IOException {
         long modified = lastModified();
         apply(socket, group);
-        Thread.ofPlatform()
-                .name("socket group")
-                .daemon()
-                .start(() -> poll(socket, group, open, modified));
+        Threads.start("socket group", () -> poll(socket, group, open, modified));
     }
 
     private static long lastModified() {
@@ -56,7 +54,7 @@ public final class SocketGroup {
                             e);
                 }
             }
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            Poll.pause(POLL_INTERVAL);
         }
     }
 

@@ -1,9 +1,11 @@
 package safekit.node.member;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import safekit.linux.concurrent.Threads;
 
 /**
  * Looks each second for members that are not in an {@link AddressBook} yet, because the network or
@@ -11,14 +13,14 @@ import java.util.function.Consumer;
  * Any thread may call the methods; they return at once.
  */
 public final class AddressSearch {
-    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
     private static final System.Logger LOG = System.getLogger(AddressSearch.class.getName());
 
     private final AddressBook book;
     private final Consumer<List<LanRoutes>> found;
     private final Thread thread;
-    private volatile boolean closed;
+    private final CountDownLatch closed = new CountDownLatch(1);
 
     /**
      * Looks for nobody before {@link #start}.
@@ -29,7 +31,7 @@ public final class AddressSearch {
     public AddressSearch(String name, AddressBook book, Consumer<List<LanRoutes>> found) {
         this.book = book;
         this.found = found;
-        thread = Thread.ofPlatform().name(name).daemon().unstarted(this::search);
+        thread = Threads.unstarted(name, this::search);
     }
 
     /**
@@ -42,13 +44,12 @@ public final class AddressSearch {
 
     /** Ends the search. */
     public void close() {
-        closed = true;
-        LockSupport.unpark(thread);
+        closed.countDown();
     }
 
-    private void search() {
+    private void search() throws InterruptedException {
         List<LanRoutes> told = book.known();
-        for (boolean first = true; !closed; first = false) {
+        for (boolean first = true; closed.getCount() > 0; first = false) {
             List<String> missing = book.look();
             List<LanRoutes> known = book.known();
             if (!known.equals(told)) {
@@ -62,7 +63,7 @@ public final class AddressSearch {
                 String who = String.join(", ", missing);
                 LOG.log(System.Logger.Level.ERROR, "not resolved yet: {0}", who);
             }
-            LockSupport.parkNanos(RETRY_NANOS);
+            boolean _ = closed.await(RETRY_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 }

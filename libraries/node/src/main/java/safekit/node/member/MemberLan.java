@@ -49,15 +49,13 @@ final class MemberLan {
     List<String> silent(long nanos) {
         long now = System.nanoTime();
         var silent = new ArrayList<String>();
-        heardAt.entrySet()
-                .removeIf(
-                        each -> {
-                            InetSocketAddress peer = routes.peers().get(each.getKey());
-                            if (peer == null || now - each.getValue() <= nanos) {
-                                return false;
-                            }
-                            return silent.add(peer.getAddress().getHostAddress());
-                        });
+        for (var heard : new TreeMap<>(heardAt).entrySet()) {
+            InetSocketAddress peer = routes.peers().get(heard.getKey());
+            if (peer != null && now - heard.getValue() > nanos) {
+                heardAt.remove(heard.getKey());
+                silent.add(peer.getAddress().getHostAddress());
+            }
+        }
         return silent;
     }
 }

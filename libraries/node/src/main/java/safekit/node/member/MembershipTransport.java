@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import safekit.core.ha.balance.Neighbour;
 import safekit.core.ha.farm.Membership;
 import safekit.core.ha.farm.Pulse;
 import safekit.core.ha.farm.View;
-import safekit.core.protocol.bytes.Drops;
 import safekit.core.protocol.bytes.Refusal;
 import safekit.core.protocol.bytes.Refused;
 import safekit.core.protocol.wire.ClusterKey;
@@ -30,6 +30,8 @@ import safekit.core.protocol.wire.Kind;
 import safekit.core.protocol.wire.PulseCodec;
 import safekit.core.protocol.wire.ReplayWindow;
 import safekit.core.protocol.wire.Seals;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Threads;
 
 /**
  * Exchanges messages with the other members of a farm or of the cluster. One thread has the {@link
@@ -123,7 +125,7 @@ public final class MembershipTransport {
     private final Selector selector;
     private final Thread thread;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-    private final Drops drops = new Drops();
+    private final AtomicLong drops = new AtomicLong();
     private final ByteBuffer out =
             ByteBuffer.allocate(2 * Envelope.DATAGRAM_MAX).order(ByteOrder.LITTLE_ENDIAN);
     private final Map<Series, ReplayWindow> windows = new HashMap<>();
@@ -153,7 +155,7 @@ public final class MembershipTransport {
         machine =
                 new Membership(setup.membership(), setup.incarnation() << LIVES, System.nanoTime());
         selector = Selector.open();
-        thread = Thread.ofPlatform().daemon().name(name).unstarted(this::run);
+        thread = Threads.unstarted(name, this::run);
     }
 
     /** Begins to send, as soon as there are {@link #routes}. */
@@ -189,9 +191,7 @@ public final class MembershipTransport {
 
     /** How many datagrams were refused. */
     public long refused() {
-        synchronized (drops) {
-            return drops.total();
-        }
+        return drops.get();
     }
 
     /** Runs a task on the thread of the conversation. */
@@ -204,11 +204,7 @@ public final class MembershipTransport {
     public void close() {
         closed = true;
         selector.wakeup();
-        try {
-            thread.join(TimeUnit.SECONDS.toMillis(5));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Interrupts.run(() -> thread.join(TimeUnit.SECONDS.toMillis(5)));
     }
 
     // ---- the thread
@@ -339,9 +335,7 @@ public final class MembershipTransport {
             listener.heard(message.header().node(), told.interfaces());
             step(new Membership.Event.Heard(told.pulse()));
         } catch (Refused refused) {
-            synchronized (drops) {
-                drops.count(refused.refusal());
-            }
+            drops.incrementAndGet();
             InetAddress from = lan.socket.sender();
             if (from != null) {
                 listener.refused(from, refused.refusal());

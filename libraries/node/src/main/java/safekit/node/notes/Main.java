@@ -50,18 +50,14 @@ public final class Main {
         try (exchange) {
             String call = exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath();
             switch (call) {
-                case "GET /health" -> reply(exchange, OK, "ok\n".getBytes(StandardCharsets.UTF_8));
+                case "GET /health" -> reply(exchange, OK, "ok\n");
                 case "GET /notes" ->
                         reply(
                                 exchange,
                                 OK,
                                 Files.exists(file) ? Files.readAllBytes(file) : new byte[0]);
                 case "POST /notes" -> post(exchange);
-                default ->
-                        reply(
-                                exchange,
-                                call.endsWith(" /notes") ? NOT_ALLOWED : NOT_FOUND,
-                                new byte[0]);
+                default -> reply(exchange, call.endsWith(" /notes") ? NOT_ALLOWED : NOT_FOUND, "");
             }
         }
     }
@@ -70,20 +66,17 @@ public final class Main {
         byte[] body = exchange.getRequestBody().readNBytes(LONGEST_NOTE + 1);
         String note = new String(body, StandardCharsets.UTF_8).stripTrailing();
         if (body.length > LONGEST_NOTE || note.indexOf('\n') >= 0 || note.isEmpty()) {
-            reply(
-                    exchange,
-                    BAD_REQUEST,
-                    "a note is one line of 1 to 65536 bytes\n".getBytes(StandardCharsets.UTF_8));
+            reply(exchange, BAD_REQUEST, "a note is one line of 1 to 65536 bytes\n");
             return;
         }
         try {
             append(note + "\n");
         } catch (IOException e) {
             System.err.println("a note was not written: " + e);
-            reply(exchange, FAILED, "not written\n".getBytes(StandardCharsets.UTF_8));
+            reply(exchange, FAILED, "not written\n");
             return;
         }
-        reply(exchange, OK, "written\n".getBytes(StandardCharsets.UTF_8));
+        reply(exchange, OK, "written\n");
     }
 
     /** Appends a line; on return it is on the disk. Lines of several callers do not mix. */
@@ -109,6 +102,10 @@ public final class Main {
                 }
             }
         }
+    }
+
+    private static void reply(HttpExchange exchange, int status, String text) throws IOException {
+        reply(exchange, status, text.getBytes(StandardCharsets.UTF_8));
     }
 
     private static void reply(HttpExchange exchange, int status, byte[] body) throws IOException {

@@ -5,12 +5,14 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.HostAddress;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Threads;
 
 /**
  * The address of a checker's host. Its name is looked up each time, on a thread of its own, because
@@ -20,7 +22,7 @@ import safekit.core.config.HostAddress;
 final class Host {
     private final HostAddress host;
     private final Lookup lookup;
-    private @Nullable CompletableFuture<List<InetAddress>> asked;
+    private @Nullable Future<List<InetAddress>> asked;
     private volatile @Nullable List<InetAddress> last;
 
     interface Lookup {
@@ -46,17 +48,7 @@ final class Host {
         if (host.literal() != null) {
             return List.of(InetAddress.getByName(host.host()));
         }
-        try {
-            last = asked().get(limit.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (ExecutionException | TimeoutException useTheLast) {
-            return known();
-        } catch (InterruptedException ended) {
-            Thread.currentThread().interrupt();
-        }
-        return known();
-    }
-
-    private List<InetAddress> known() throws UnknownHostException {
+        Interrupts.run(() -> refresh(limit));
         List<InetAddress> addresses = last;
         if (addresses == null) {
             throw new UnknownHostException(host.host());
@@ -64,27 +56,19 @@ final class Host {
         return addresses;
     }
 
-    /** Asks the name service, unless an earlier question is still open. */
-    private synchronized CompletableFuture<List<InetAddress>> asked() {
-        if (asked == null || asked.isDone()) {
-            asked = ask();
+    private void refresh(Duration limit) throws InterruptedException {
+        try {
+            last = asked().get(limit.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException | TimeoutException failed) {
+            // The last known addresses remain in use.
         }
-        return asked;
     }
 
-    private CompletableFuture<List<InetAddress>> ask() {
-        var answer = new CompletableFuture<List<InetAddress>>();
-        Thread.ofPlatform()
-                .daemon()
-                .name("lookup " + host.host())
-                .start(
-                        () -> {
-                            try {
-                                answer.complete(lookup.find(host.host()));
-                            } catch (UnknownHostException unknown) {
-                                answer.completeExceptionally(unknown);
-                            }
-                        });
-        return answer;
+    /** Asks the name service, unless an earlier question is still open. */
+    private synchronized Future<List<InetAddress>> asked() {
+        if (asked == null || asked.isDone()) {
+            asked = Threads.call("lookup " + host.host(), () -> lookup.find(host.host()));
+        }
+        return asked;
     }
 }

@@ -7,12 +7,20 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateFactory;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.diagnostics.problem.Text;
+import safekit.linux.client.TlsTrust;
+import safekit.linux.concurrent.Deadline;
 import safekit.node.local.Answer;
 import safekit.node.web.PublicPages;
 
@@ -27,9 +35,9 @@ final class ModuleProbe implements Probe {
 
     private final Checker.Module module;
     private final TcpProbe connection;
-    private final Authorities authorities;
+    private final Path authorities;
 
-    ModuleProbe(Checker.Module module, Authorities authorities) {
+    ModuleProbe(Checker.Module module, Path authorities) {
         this.module = module;
         this.authorities = authorities;
         connection = new TcpProbe(module.to());
@@ -38,8 +46,8 @@ final class ModuleProbe implements Probe {
     @Override
     public Answer ask() throws IOException {
         String host = module.to().address().host();
-        try (Socket open = connection.open(Limit.in(module.to().timeout()));
-                Socket socket = module.secure() ? authorities.secure(open, host) : open) {
+        try (Socket open = connection.open(Deadline.after(module.to().timeout()));
+                Socket socket = module.secure() ? secure(open, host) : open) {
             String question =
                     "GET /var/modules/%s/ready.txt HTTP/1.0\r\nHost: %s\r\n\r\n"
                             .formatted(module.name(), host);
@@ -82,5 +90,27 @@ final class ModuleProbe implements Probe {
                 .filter(value -> value.length() <= LONGEST_EPOCH)
                 .findFirst()
                 .orElse("");
+    }
+
+    /**
+     * Starts TLS and verifies the host name; a failure closes the connection. The CA certificates
+     * (PEM) are read each time, because they may be renewed.
+     */
+    private Socket secure(Socket open, String host) throws IOException {
+        try (InputStream in = Files.newInputStream(authorities)) {
+            var trusted = CertificateFactory.getInstance("X.509").generateCertificates(in);
+            if (trusted.isEmpty()) {
+                throw new IOException(authorities + " has no certificate");
+            }
+            var sockets = TlsTrust.context(trusted).getSocketFactory();
+            var socket = (SSLSocket) sockets.createSocket(open, host, open.getPort(), true);
+            SSLParameters parameters = socket.getSSLParameters();
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            socket.setSSLParameters(parameters);
+            socket.startHandshake();
+            return socket;
+        } catch (GeneralSecurityException unusable) {
+            throw new IOException(authorities + " cannot be used", unusable);
+        }
     }
 }

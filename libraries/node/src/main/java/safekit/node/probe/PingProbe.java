@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import safekit.core.config.module.checker.Checker;
+import safekit.linux.concurrent.Deadline;
 import safekit.linux.net.Echo;
 import safekit.node.local.Answer;
 
@@ -21,9 +22,9 @@ final class PingProbe implements Probe {
 
     @Override
     public Answer ask() throws IOException {
-        Limit limit = Limit.in(to.timeout());
+        Deadline limit = Deadline.after(to.timeout());
         InetAddress address = host.address(TcpProbe.forName(to));
-        return answer(Echo.answers(address, Duration.ofMillis(limit.millis())));
+        return answer(Echo.answers(address, Duration.ofMillis(TcpProbe.timeoutMillis(limit))));
     }
 
     /** Returns up when the host has answered the ping, else down with the reason. */

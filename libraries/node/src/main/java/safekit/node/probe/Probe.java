@@ -61,7 +61,7 @@ public interface Probe {
             case Checker.Ping ping -> new PingProbe(ping.to());
             case Checker.Intf intf -> InterfaceProbes.link(new Host(intf.localAddress()));
             case Checker.Ip ip -> InterfaceProbes.address(new Host(ip.address()));
-            case Checker.Module module -> new ModuleProbe(module, new Authorities(authorities));
+            case Checker.Module module -> new ModuleProbe(module, authorities);
             case Checker.Splitbrain witness -> new Witnesses(witness.witnesses());
             case Checker.Custom _ ->
                     throw new IllegalArgumentException("a custom checker has no probe");

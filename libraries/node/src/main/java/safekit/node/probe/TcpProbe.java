@@ -1,26 +1,23 @@
 package safekit.node.probe;
 
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import safekit.core.config.module.checker.Checker;
 import safekit.linux.client.EachAddress;
+import safekit.linux.concurrent.Deadline;
 
 /** Finds out whether a TCP connection can be opened. */
-final class TcpProbe implements Probe {
-    private final Host host;
-    private final Checker.Target to;
+record TcpProbe(Checker.Target to, Host host) implements Probe {
 
     TcpProbe(Checker.Target to) {
         this(to, new Host(to.address()));
-    }
-
-    TcpProbe(Checker.Target to, Host host) {
-        this.to = to;
-        this.host = host;
     }
 
     /** How much time of a test the look-up of the name may take; the rest is for the connection. */
@@ -28,30 +25,67 @@ final class TcpProbe implements Probe {
         return to.timeout().dividedBy(2);
     }
 
+    /** The remaining time as a socket timeout, which is at least 1 ms. */
+    static int timeoutMillis(Deadline deadline) throws SocketTimeoutException {
+        long left = Math.ceilDiv(deadline.remainingNanos(), 1_000_000L);
+        if (left == 0) {
+            throw new SocketTimeoutException("no answer in time");
+        }
+        return (int) Math.min(left, Integer.MAX_VALUE);
+    }
+
     @Override
     public Answer ask() throws IOException {
-        try (Socket _ = open(Limit.in(to.timeout()))) {
+        try (Socket _ = open(Deadline.after(to.timeout()))) {
             return UP;
         }
     }
 
     /** Connects within the limit. Reads fail after the same limit. The caller closes it. */
-    Socket open(Limit limit) throws IOException {
+    Socket open(Deadline limit) throws IOException {
         List<InetAddress> addresses = host.addresses(forName(to));
         return EachAddress.connect(
                 addresses,
-                Duration.ofMillis(limit.millis()),
+                Duration.ofMillis(timeoutMillis(limit)),
                 (address, millis) -> {
                     var socket = new BoundedSocket(limit);
                     try {
                         socket.connect(
                                 new InetSocketAddress(address, to.port()),
-                                Math.min(millis, limit.millis()));
+                                Math.min(millis, timeoutMillis(limit)));
                         return socket;
                     } catch (IOException refused) {
                         socket.close();
                         throw refused;
                     }
                 });
+    }
+
+    /**
+     * A socket whose reads fail when its time is over, also when the other end answers very slowly.
+     */
+    private static final class BoundedSocket extends Socket {
+        private final Deadline limit;
+
+        BoundedSocket(Deadline limit) {
+            this.limit = limit;
+        }
+
+        @Override
+        public InputStream getInputStream() throws IOException {
+            return new FilterInputStream(super.getInputStream()) {
+                @Override
+                public int read() throws IOException {
+                    setSoTimeout(timeoutMillis(limit));
+                    return super.read();
+                }
+
+                @Override
+                public int read(byte[] to, int offset, int length) throws IOException {
+                    setSoTimeout(timeoutMillis(limit));
+                    return super.read(to, offset, length);
+                }
+            };
+        }
     }
 }

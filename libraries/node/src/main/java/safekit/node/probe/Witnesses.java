@@ -8,6 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import safekit.core.config.HostAddress;
 import safekit.core.config.module.checker.Checker;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.net.Echo;
 
 /** Asks all witnesses against split brain at the same time. One answer is enough. Thread-safe. */
@@ -51,29 +54,24 @@ public final class Witnesses implements Probe {
 
     /** Tells within 3 seconds whether a witness answered, on a thread of its own. */
     public void ask(Consumer<Boolean> answer) {
-        start(() -> answer.accept(ask().good()));
+        Threads.start("witness", () -> answer.accept(ask().good()));
     }
 
     @Override
     public Answer ask() {
-        var answers = new LinkedBlockingQueue<Boolean>();
-        hosts.forEach(host -> start(() -> answers.add(answers(host))));
-        long end = System.nanoTime() + 2 * patience.toNanos();
-        try {
-            for (Host _ : hosts) {
-                long left = Math.max(0, end - System.nanoTime());
-                if (Boolean.TRUE.equals(answers.poll(left, TimeUnit.NANOSECONDS))) {
-                    return UP;
-                }
-            }
-        } catch (InterruptedException ended) {
-            Thread.currentThread().interrupt();
-        }
-        return DOWN;
+        return Interrupts.orElse(this::pingAll, DOWN);
     }
 
-    private static void start(Runnable question) {
-        Thread.ofPlatform().daemon().name("witness").start(question);
+    private Answer pingAll() throws InterruptedException {
+        var answers = new LinkedBlockingQueue<Boolean>();
+        hosts.forEach(host -> Threads.start("witness", () -> answers.add(answers(host))));
+        Deadline end = Deadline.after(patience.multipliedBy(2));
+        for (Host _ : hosts) {
+            if (Boolean.TRUE.equals(answers.poll(end.remainingNanos(), TimeUnit.NANOSECONDS))) {
+                return UP;
+            }
+        }
+        return DOWN;
     }
 
     private boolean answers(Host host) {

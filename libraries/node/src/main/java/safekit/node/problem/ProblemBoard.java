@@ -7,8 +7,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Threads;
 
 /**
  * The open problems of one process. safeadmin has a board, and so has each module process, which
@@ -82,7 +86,7 @@ public final class ProblemBoard implements AutoCloseable {
      */
     public void addSource(String subject, Source source) {
         answered.put(subject, 0L);
-        Thread.ofPlatform().name("check " + subject).daemon().start(() -> poll(subject, source));
+        Threads.start("check " + subject, () -> poll(subject, source));
     }
 
     /** Has all sources polled soon, without waiting for them. */
@@ -95,12 +99,7 @@ public final class ProblemBoard implements AutoCloseable {
     public synchronized void refresh() {
         refreshSoon();
         long request = requested;
-        long deadline = System.nanoTime() + REFRESH_TIMEOUT.toNanos();
-        while (answered.values().stream().anyMatch(last -> last < request)) {
-            if (!awaitChange(deadline)) {
-                return;
-            }
-        }
+        await(REFRESH_TIMEOUT, () -> answered.values().stream().allMatch(last -> last >= request));
     }
 
     private void poll(String subject, Source source) {
@@ -115,27 +114,19 @@ public final class ProblemBoard implements AutoCloseable {
 
     /** Waits for a newer request or the end of the interval. Returns 0 when the board is closed. */
     private synchronized long nextRequest(long last) {
-        long deadline = System.nanoTime() + POLL_INTERVAL.toNanos();
-        boolean waiting = true;
-        while (waiting && requested == last) {
-            waiting = awaitChange(deadline);
-        }
+        await(POLL_INTERVAL, () -> requested != last);
         return closed ? 0 : requested;
     }
 
-    /** Waits for a notification. Returns false when there is no point in waiting any longer. */
-    private boolean awaitChange(long deadline) {
-        long left = deadline - System.nanoTime();
-        if (closed || left <= 0) {
-            return false;
-        }
-        try {
-            TimeUnit.NANOSECONDS.timedWait(this, left);
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+    /** Waits for the condition, the timeout, an interrupt or {@link #close}. */
+    private synchronized void await(Duration timeout, BooleanSupplier condition) {
+        Deadline deadline = Deadline.after(timeout);
+        Interrupts.run(
+                () -> {
+                    while (!condition.getAsBoolean() && !closed && !deadline.hasPassed()) {
+                        TimeUnit.NANOSECONDS.timedWait(this, deadline.remainingNanos());
+                    }
+                });
     }
 
     /** A source that fails is a problem itself: otherwise status would call all well unchecked. */

@@ -8,6 +8,7 @@ import java.nio.file.StandardCopyOption;
 import safekit.core.ha.protection.WatchdogTimer.Application;
 import safekit.core.ha.script.ScriptCall;
 import safekit.linux.clock.BootId;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.file.SpaceReserve;
 import safekit.node.home.ModuleHome;
 
@@ -61,7 +62,7 @@ public final class ApplicationMark {
 
     /** As {@link #orphan}, for a thread that must not wait for a disk. */
     public void orphanInBackground() {
-        Thread.ofPlatform().daemon().name("application mark").start(this::orphan);
+        Threads.start("application mark", this::orphan);
     }
 
     public void clear() {

@@ -5,9 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import safekit.linux.concurrent.Poll;
 import safekit.linux.file.SpaceReserve;
 import safekit.linux.process.ProcessIdentity;
 import safekit.node.home.ModuleHome;
@@ -21,7 +21,7 @@ import safekit.node.home.ModuleHome;
 public record OrphanedScript(Path file) {
     private static final System.Logger LOG = System.getLogger(OrphanedScript.class.getName());
     private static final Duration TO_DIE = Duration.ofSeconds(5);
-    private static final long LOOK_NANOS = 10_000_000;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private static final String SCRIPT = "script";
     private static final String CHECKER = "checker_";
@@ -112,12 +112,8 @@ public record OrphanedScript(Path file) {
     public void end() throws IOException {
         kill();
         @Nullable ProcessIdentity left = ProcessIdentity.read(file);
-        long limit = System.nanoTime() + TO_DIE.toNanos();
-        while (left != null && left.isAlive()) {
-            if (System.nanoTime() > limit) {
-                throw new IOException("the script with process id " + left.id() + " does not end");
-            }
-            LockSupport.parkNanos(LOOK_NANOS);
+        if (left != null && !Poll.until(TO_DIE, POLL_INTERVAL, () -> !left.isAlive())) {
+            throw new IOException("the script with process id " + left.id() + " does not end");
         }
         Files.deleteIfExists(file);
     }

@@ -3,19 +3,21 @@ package safekit.node.script;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.application.ScriptReader;
 import safekit.core.config.module.application.User;
 import safekit.core.ha.script.Family;
 import safekit.core.ha.script.ScriptCall;
+import safekit.linux.concurrent.Poll;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.file.SpaceReserve;
 import safekit.node.errd.ResolvedService;
 import safekit.node.errd.ShutdownOrder;
@@ -31,7 +33,7 @@ import safekit.node.errd.Systemctl;
  */
 public final class ScriptServices {
     private static final String SELECTION = "-Services";
-    private static final long STOP_CHECK_NANOS = 1_000_000_000;
+    private static final Duration STOP_CHECK_INTERVAL = Duration.ofSeconds(1);
 
     private final Path directory;
     private final Systemctl systemctl;
@@ -132,16 +134,14 @@ public final class ScriptServices {
     }
 
     /** Checks the stop order repeatedly, because each systemctl stop queues a job of its own. */
-    private void watchStopOrder(List<String> names) {
+    private void watchStopOrder(List<String> names) throws InterruptedException {
         boolean logged = false;
-        Thread self = Thread.currentThread();
-        for (LockSupport.parkNanos(STOP_CHECK_NANOS);
-                !self.isInterrupted();
-                LockSupport.parkNanos(STOP_CHECK_NANOS)) {
+        while (true) {
+            Poll.sleep(STOP_CHECK_INTERVAL);
             try {
                 ShutdownOrder.release(systemctl, names);
             } catch (IOException failure) {
-                if (!logged && !self.isInterrupted()) {
+                if (!logged && !Thread.currentThread().isInterrupted()) {
                     logged = true;
                     log.accept("the stop order cannot be checked: " + failure.getMessage());
                 }
@@ -151,11 +151,7 @@ public final class ScriptServices {
 
     private void beginWatch(List<String> names) {
         if (!names.isEmpty() && systemctl.isBooted()) {
-            watch =
-                    Thread.ofPlatform()
-                            .daemon()
-                            .name("stop order")
-                            .start(() -> watchStopOrder(names));
+            watch = Threads.start("stop order", () -> watchStopOrder(names));
         }
     }
 

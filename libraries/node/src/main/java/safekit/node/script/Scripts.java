@@ -151,10 +151,8 @@ public final class Scripts {
                         output,
                         limit,
                         GRACE);
-        long before =
-                output instanceof ScriptOutput.ToFile(Path userlog, _)
-                        ? userlog.toFile().length()
-                        : 0;
+        Path userlog = output instanceof ScriptOutput.ToFile toFile ? toFile.file() : null;
+        long before = userlog == null ? 0 : userlog.toFile().length();
         boolean starts =
                 Family.START_ORDER.stream().anyMatch(each -> each.start().equals(call.name()));
         ScriptEnd end = starts ? awaitStart(script, call.name()) : await(script);
@@ -162,10 +160,7 @@ public final class Scripts {
         boolean succeeded = ended(call, limit, end);
         for (Family family : Family.values()) {
             if (call.name().equals(family.start()) && !succeeded) {
-                String written =
-                        output instanceof ScriptOutput.ToFile(Path userlog, _)
-                                ? Userlogs.tail(userlog, before)
-                                : "";
+                String written = userlog == null ? "" : Userlogs.tail(userlog, before);
                 Problem problem =
                         ApplicationProblems.failedScript(home.name(), call.name(), masked(written));
                 failedStarts.put(family, problem);

@@ -93,12 +93,7 @@ public record Userlogs(ModuleHome module) {
     /** Appends the first line of a run. Returns false if the disk cannot take the output. */
     static boolean begin(Path file, String header) {
         try {
-            Files.writeString(
-                    file,
-                    header,
-                    StandardCharsets.UTF_8,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.APPEND);
+            Files.writeString(file, header, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
             try (FileChannel channel = FileChannel.open(file, StandardOpenOption.APPEND)) {
                 long size = channel.size();
                 try {

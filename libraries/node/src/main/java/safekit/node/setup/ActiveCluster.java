@@ -63,12 +63,8 @@ public record ActiveCluster(ClusterConfig config, long id, @Nullable ClusterKey 
     public static void check(ModuleHome home, int moduleId, String nodeName) throws IOException {
         ModuleConfig config = ActiveConfig.read(home);
         switch (config.mode()) {
-            case MIRROR -> {
-                ModuleSetup _ = ModuleSetup.read(home, moduleId, nodeName);
-            }
-            case FARM -> {
-                FarmSetup _ = farm(home, config, moduleId, nodeName, 0);
-            }
+            case MIRROR -> ModuleSetup.read(home, moduleId, nodeName);
+            case FARM -> farm(home, config, moduleId, nodeName, 0);
             case LIGHT -> {}
         }
     }

@@ -1,7 +1,6 @@
 package safekit.node.setup;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,10 +40,8 @@ public final class ActiveConfig {
         List<LocalAddress> own = ownAddresses();
         var resolved = new TreeMap<String, IpAddress>();
         for (AddressConfig virtual : config.virtualAddresses()) {
-            IpAddress address = IpAddress.parse(literal(HostNames.address(virtual.address())));
-            if (address != null) {
-                resolved.put(virtual.address().host(), address);
-            }
+            IpAddress address = HostNames.literal(HostNames.address(virtual.address()));
+            resolved.put(virtual.address().host(), address);
         }
         String file = home.safeconf().toString();
         ModuleConfig complete = GeneratedCheckers.add(file, config, own, resolved).value();
@@ -63,19 +60,13 @@ public final class ActiveConfig {
         var own = new ArrayList<LocalAddress>();
         for (Interface link : interfaces.all()) {
             for (InterfaceAddress each : link.addresses()) {
-                IpAddress address = IpAddress.parse(literal(each.address()));
-                if (address != null && !each.ours()) {
+                IpAddress address = HostNames.literal(each.address());
+                if (!each.ours()) {
                     own.add(new LocalAddress(link.name(), address, each.prefixLength()));
                 }
             }
         }
         return own;
-    }
-
-    private static String literal(InetAddress address) {
-        String text = address.getHostAddress();
-        int scope = text.indexOf('%');
-        return scope < 0 ? text : text.substring(0, scope);
     }
 
     static <T> T usable(Path file, Parsed<T> parsed) throws IOException {

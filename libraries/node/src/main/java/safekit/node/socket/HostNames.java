@@ -4,7 +4,9 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import safekit.core.config.HostAddress;
+import safekit.core.config.IpAddress;
 
 /**
  * Looks up the addresses of nodes in cluster.xml, which may take seconds. A name that cannot be
@@ -59,5 +61,11 @@ public final class HostNames {
 
     private static List<InetAddress> resolve(String host) throws UnknownHostException {
         return List.of(InetAddress.getAllByName(host));
+    }
+
+    /** The address without its IPv6 scope. */
+    public static IpAddress literal(InetAddress address) {
+        String text = address.getHostAddress();
+        return Objects.requireNonNull(IpAddress.parse(text.split("%", 2)[0]), text);
     }
 }

@@ -47,7 +47,7 @@ public final class Cleanup {
      * @return false if the file is corrupt, and must be {@link #replace replaced} instead
      */
     public boolean empty(Path file) throws IOException {
-        Files.deleteIfExists(withSuffix(file, Database.CORRUPT));
+        Files.deleteIfExists(file.resolveSibling(file.getFileName() + Database.CORRUPT));
         try (Connection connection = open(file);
                 Statement statement = connection.createStatement()) {
             statement.execute("DELETE FROM " + table);
@@ -82,10 +82,6 @@ public final class Cleanup {
     private Connection open(Path file) throws SQLException {
         Database.awaitThaw(file);
         return Sqlite.write(file, schema);
-    }
-
-    private static Path withSuffix(Path file, String suffix) {
-        return file.resolveSibling(file.getFileName() + suffix);
     }
 
     private static IOException failure(Path file, SQLException cause) {

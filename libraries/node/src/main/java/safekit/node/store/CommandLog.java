@@ -2,10 +2,8 @@ package safekit.node.store;
 
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import safekit.api.Caller;
 import safekit.core.diagnostics.message.CommandLogLine;
@@ -61,7 +59,7 @@ public final class CommandLog implements AutoCloseable {
     /** Opens the log for writing. When the file cannot be written, lines are lost. */
     public CommandLog(Path file) {
         database =
-                Database.open(
+                new Database(
                         file,
                         SCHEMA,
                         connection -> Retention.applyToCommands(connection, Dates.nowMicros()),
@@ -109,20 +107,9 @@ public final class CommandLog implements AutoCloseable {
 
     /** The last lines, oldest first. */
     public static List<Entry> last(Path file, int count) throws SQLException {
-        var entries = new ArrayList<Entry>();
-        try (Connection connection = Sqlite.read(file);
-                PreparedStatement statement =
-                        connection.prepareStatement(
-                                "SELECT id, date, type, module, pid, phase, text FROM command"
-                                        + " ORDER BY id DESC LIMIT ?")) {
-            statement.setInt(1, count);
-            try (ResultSet row = statement.executeQuery()) {
-                while (row.next()) {
-                    entries.add(entry(row));
-                }
-            }
-        }
-        return entries.reversed();
+        String text =
+                "SELECT id, date, type, module, pid, phase, text FROM command ORDER BY id DESC LIMIT ?";
+        return Sqlite.query(file, CommandLog::entry, text, count).reversed();
     }
 
     private static Entry entry(ResultSet row) throws SQLException {
@@ -138,22 +125,17 @@ public final class CommandLog implements AutoCloseable {
 
     private static void insert(Connection connection, long date, CommandLogLine line, String quota)
             throws SQLException {
-        try (PreparedStatement statement =
-                connection.prepareStatement(
-                        "INSERT INTO command(date, type, module, pid, phase, text)"
-                                + " VALUES(?, ?, ?, ?, ?, ?)")) {
-            statement.setLong(1, date);
-            statement.setString(2, line.type());
-            statement.setString(3, line.module());
-            statement.setLong(4, line.pid());
-            statement.setString(5, line.phase());
-            statement.setString(6, line.text());
-            statement.executeUpdate();
-        }
-        try (PreparedStatement statement =
-                connection.prepareStatement("INSERT INTO quota VALUES(last_insert_rowid(), ?)")) {
-            statement.setString(1, quota);
-            statement.executeUpdate();
-        }
+        String text =
+                "INSERT INTO command(date, type, module, pid, phase, text) VALUES(?, ?, ?, ?, ?, ?)";
+        Sqlite.update(
+                connection,
+                text,
+                date,
+                line.type(),
+                line.module(),
+                line.pid(),
+                line.phase(),
+                line.text());
+        Sqlite.update(connection, "INSERT INTO quota VALUES(last_insert_rowid(), ?)", quota);
     }
 }

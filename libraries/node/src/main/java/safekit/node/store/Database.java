@@ -8,6 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -19,6 +20,9 @@ import org.sqlite.SQLiteErrorCode;
 import safekit.core.diagnostics.problem.Fix;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Poll;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.file.FileTree;
 
 /**
@@ -81,18 +85,14 @@ final class Database implements AutoCloseable {
         public void apply(Connection connection) {}
     }
 
-    private Database(Path file, List<String> schema, Cleaning cleaning, Losses losses) {
+    /** Opens the file for writing. Never fails: changes that cannot be written are counted. */
+    Database(Path file, List<String> schema, Cleaning cleaning, Losses losses) {
         this.file = file;
         this.schema = schema;
         this.cleaning = cleaning;
         this.losses = losses;
         cleanedAt = System.nanoTime() - HOUR_NANOS;
-        writer = Thread.ofPlatform().daemon().name("store " + file.getFileName()).start(this::run);
-    }
-
-    /** Opens the file for writing. Never fails: changes that cannot be written are counted. */
-    static Database open(Path file, List<String> schema, Cleaning cleaning, Losses losses) {
-        return new Database(file, schema, cleaning, losses);
+        writer = Threads.start("store " + file.getFileName(), this::run);
     }
 
     /** The problem for {@code safekit status} while the file cannot be written, else nothing. */
@@ -134,13 +134,11 @@ final class Database implements AutoCloseable {
     /** Waits until all changes offered before are written or lost. False when it takes longer. */
     public boolean flush(long timeoutMillis) {
         var mark = new Mark(new CountDownLatch(1));
-        try {
-            boolean queued = queue.offer(mark, timeoutMillis, TimeUnit.MILLISECONDS);
-            return queued && mark.reached.await(timeoutMillis, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+        return Interrupts.orElse(
+                () ->
+                        queue.offer(mark, timeoutMillis, TimeUnit.MILLISECONDS)
+                                && mark.reached.await(timeoutMillis, TimeUnit.MILLISECONDS),
+                false);
     }
 
     /** Writes the queued changes, for two seconds at most, and closes the file. */
@@ -150,38 +148,29 @@ final class Database implements AutoCloseable {
         closing = true;
         writer.interrupt();
         if (written) {
-            joinWriter();
-        }
-    }
-
-    private void joinWriter() {
-        try {
-            writer.join(2000);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            Interrupts.run(() -> writer.join(2000));
         }
     }
 
     private void run() {
-        var batch = new ArrayList<Change>();
-        while (!closing) {
-            try {
-                Change next =
-                        failure == null
-                                ? queue.take()
-                                : queue.poll(PROBE_MILLIS, TimeUnit.MILLISECONDS);
-                if (next != null) {
-                    batch.add(next);
-                }
-                queue.drainTo(batch, BATCH - 1);
-                write(batch);
-                reached(batch);
-            } catch (InterruptedException e) {
-                break;
-            }
-            batch.clear();
-        }
+        Interrupts.run(this::writeUntilClosed);
         disconnect();
+    }
+
+    private void writeUntilClosed() throws InterruptedException {
+        while (!closing) {
+            var batch = new ArrayList<Change>();
+            Change next =
+                    failure == null
+                            ? queue.take()
+                            : queue.poll(PROBE_MILLIS, TimeUnit.MILLISECONDS);
+            if (next != null) {
+                batch.add(next);
+            }
+            queue.drainTo(batch, BATCH - 1);
+            write(batch);
+            reached(batch);
+        }
     }
 
     private static void reached(List<Change> batch) {
@@ -220,7 +209,7 @@ final class Database implements AutoCloseable {
         lost.addAndGet(batch.stream().filter(change -> !(change instanceof Mark)).count());
         reached(batch);
         if (queue.isEmpty() && !closing) {
-            TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+            Poll.sleep(Duration.ofMillis(RETRY_MILLIS));
         }
     }
 

@@ -3,20 +3,19 @@ package safekit.node.store;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
 import safekit.core.base.LocalTimestamp;
 
 /**
  * Converts the dates in the databases, microseconds since 1970, to the time zone of this machine.
  */
 public final class Dates {
-    private static final long MICROS = 1_000_000L;
 
     private Dates() {}
 
     /** The present date in microseconds since 1970. */
     public static long nowMicros() {
-        Instant now = Instant.now();
-        return now.getEpochSecond() * MICROS + now.getNano() / 1000;
+        return ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
     }
 
     /** The present time, with the precision of the databases. */
@@ -25,8 +24,7 @@ public final class Dates {
     }
 
     public static Instant instant(long micros) {
-        return Instant.ofEpochSecond(
-                Math.floorDiv(micros, MICROS), 1000 * Math.floorMod(micros, MICROS));
+        return Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
     }
 
     public static LocalTimestamp local(long micros) {

@@ -3,10 +3,8 @@ package safekit.node.store;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -88,7 +86,7 @@ public final class ModuleLog implements AutoCloseable {
         this.file = file;
         journal = SystemJournal.of(FileTree.parent(file).getFileName().toString());
         database =
-                Database.open(
+                new Database(
                         file,
                         SCHEMA,
                         connection -> Retention.apply(connection, "log", Dates.nowMicros()),
@@ -133,7 +131,7 @@ public final class ModuleLog implements AutoCloseable {
         String text =
                 "SELECT %s FROM log %s ORDER BY id DESC LIMIT ?"
                         .formatted(COLUMNS, verbose ? "" : "WHERE " + NORMAL);
-        return query(file, text, count).reversed();
+        return Sqlite.query(file, ModuleLog::entry, text, count).reversed();
     }
 
     /**
@@ -144,12 +142,13 @@ public final class ModuleLog implements AutoCloseable {
         String text =
                 "SELECT %s FROM log WHERE id > ? %s ORDER BY id LIMIT 1000"
                         .formatted(COLUMNS, verbose ? "" : "AND " + NORMAL);
-        return query(file, text, id);
+        return Sqlite.query(file, ModuleLog::entry, text, id);
     }
 
     /** The line with this id, if the log still has it. */
     public static List<LogEntry> withId(Path file, long id) throws SQLException {
-        return query(file, "SELECT %s FROM log WHERE id = ?".formatted(COLUMNS), id);
+        return Sqlite.query(
+                file, ModuleLog::entry, "SELECT %s FROM log WHERE id = ?".formatted(COLUMNS), id);
     }
 
     /** The selected lines, newest first. */
@@ -163,8 +162,9 @@ public final class ModuleLog implements AutoCloseable {
                 ORDER BY id %s LIMIT ?6"""
                         .formatted(COLUMNS, selection.after() == null ? "DESC" : "ASC");
         List<LogEntry> entries =
-                query(
+                Sqlite.query(
                         file,
+                        ModuleLog::entry,
                         text,
                         Objects.requireNonNullElse(selection.before(), Long.MAX_VALUE),
                         Objects.requireNonNullElse(selection.after(), 0L),
@@ -206,56 +206,43 @@ public final class ModuleLog implements AutoCloseable {
             throws SQLException {
         String before = "SELECT %s FROM log WHERE key = %d AND %s < ? ORDER BY id DESC LIMIT %d";
         int local = Message.LOCAL_STATE.key();
-        var states = query(log, before.formatted(COLUMNS, local, column, 1), limit);
+        var states =
+                Sqlite.query(
+                        log, ModuleLog::entry, before.formatted(COLUMNS, local, column, 1), limit);
         if (states.isEmpty()) {
             return Transition.NONE;
         }
         LogEntry state = states.getFirst();
         String following = "SELECT %s FROM log WHERE cause = ? ORDER BY id".formatted(COLUMNS);
-        List<LogEntry> chain = state.cause() == 0 ? states : query(log, following, state.cause());
+        List<LogEntry> chain =
+                state.cause() == 0
+                        ? states
+                        : Sqlite.query(log, ModuleLog::entry, following, state.cause());
         int remote = Message.REMOTE_STATE.key();
         long end = chain.getLast().id();
-        var others = query(log, before.formatted(COLUMNS, remote, "id", MOST_REMOTE), end);
+        var others =
+                Sqlite.query(
+                        log,
+                        ModuleLog::entry,
+                        before.formatted(COLUMNS, remote, "id", MOST_REMOTE),
+                        end);
         return new Transition(state.id(), chain, others.reversed());
     }
 
     private static void insert(Connection connection, long date, LogLine line, long cause)
             throws SQLException {
-        try (PreparedStatement statement =
-                connection.prepareStatement(
-                        "INSERT INTO log(date, level, origin, key, text, cause)"
-                                + " VALUES(?, ?, ?, ?, ?, ?)")) {
-            statement.setLong(1, date);
-            statement.setString(2, line.level().name());
-            statement.setString(3, line.origin());
-            statement.setInt(4, line.key());
-            statement.setString(5, Retention.shorten(line.text(), MAX_TEXT_LENGTH));
-            statement.setLong(6, cause);
-            statement.executeUpdate();
-        }
-    }
-
-    private static List<LogEntry> query(Path file, String text, Object... parameters)
-            throws SQLException {
-        try (Connection connection = Sqlite.read(file)) {
-            return query(connection, text, parameters);
-        }
-    }
-
-    private static List<LogEntry> query(Connection connection, String text, Object... parameters)
-            throws SQLException {
-        var entries = new ArrayList<LogEntry>();
-        try (PreparedStatement statement = connection.prepareStatement(text)) {
-            for (int i = 0; i < parameters.length; i++) {
-                statement.setObject(i + 1, parameters[i]);
-            }
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    entries.add(entry(rows));
-                }
-            }
-        }
-        return entries;
+        String insert =
+                "INSERT INTO log(date, level, origin, key, text, cause) VALUES(?, ?, ?, ?, ?, ?)";
+        String text = Retention.shorten(line.text(), MAX_TEXT_LENGTH);
+        Sqlite.update(
+                connection,
+                insert,
+                date,
+                line.level().name(),
+                line.origin(),
+                line.key(),
+                text,
+                cause);
     }
 
     private static LogEntry entry(ResultSet row) throws SQLException {

@@ -2,10 +2,8 @@ package safekit.node.store;
 
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import safekit.core.diagnostics.problem.Problem;
 
@@ -41,7 +39,7 @@ public final class ResourceStore implements AutoCloseable {
     public ResourceStore(Path file) {
         this.file = file;
         database =
-                Database.open(
+                new Database(
                         file,
                         SCHEMA,
                         connection -> Retention.apply(connection, "history", Dates.nowMicros()),
@@ -60,26 +58,15 @@ public final class ResourceStore implements AutoCloseable {
 
     /** Removes the resources of the previous run; their history stays. */
     public void clear() {
-        database.offer(
-                connection -> {
-                    try (PreparedStatement statement =
-                            connection.prepareStatement("DELETE FROM resource")) {
-                        statement.executeUpdate();
-                    }
-                });
+        database.offer(connection -> Sqlite.update(connection, "DELETE FROM resource"));
         StoreListeners.report(file, StoreListener::cleared);
     }
 
     /** Removes a resource; its history stays. */
     public void remove(String name) {
         database.offer(
-                connection -> {
-                    try (PreparedStatement statement =
-                            connection.prepareStatement("DELETE FROM resource WHERE name = ?")) {
-                        statement.setString(1, name);
-                        statement.executeUpdate();
-                    }
-                });
+                connection ->
+                        Sqlite.update(connection, "DELETE FROM resource WHERE name = ?", name));
         StoreListeners.report(file, (to, module) -> to.removed(module, name));
     }
 
@@ -100,18 +87,14 @@ public final class ResourceStore implements AutoCloseable {
 
     /** The current values of all resources, by name. */
     public static List<Assignment> current(Path file) throws SQLException {
-        return query(
-                file,
-                "SELECT name, value, date, setter FROM resource WHERE ?='' ORDER BY name",
-                "");
+        String text = "SELECT name, value, date, setter FROM resource ORDER BY name";
+        return Sqlite.query(file, ResourceStore::assignment, text);
     }
 
     /** The values that one resource had, oldest first. */
     public static List<Assignment> history(Path file, String name) throws SQLException {
-        return query(
-                file,
-                "SELECT name, value, date, setter FROM history WHERE name=? ORDER BY id",
-                name);
+        String text = "SELECT name, value, date, setter FROM history WHERE name=? ORDER BY id";
+        return Sqlite.query(file, ResourceStore::assignment, text, name);
     }
 
     /**
@@ -124,51 +107,18 @@ public final class ResourceStore implements AutoCloseable {
         String text =
                 "SELECT name, value, date, setter, id FROM history WHERE name = ?1"
                         + " AND (?2 = '' OR setter = ?2) AND id < ?3 ORDER BY id DESC LIMIT ?4";
-        var entries = new ArrayList<HistoryEntry>();
-        try (Connection connection = Sqlite.read(file);
-                PreparedStatement statement = connection.prepareStatement(text)) {
-            statement.setString(1, name);
-            statement.setString(2, by);
-            statement.setLong(3, before);
-            statement.setInt(4, limit);
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    entries.add(new HistoryEntry(rows.getLong(5), assignment(rows)));
-                }
-            }
-        }
-        return entries;
+        Sqlite.RowReader<HistoryEntry> entry =
+                row -> new HistoryEntry(row.getLong(5), assignment(row));
+        return Sqlite.query(file, entry, text, name, by, before, limit);
     }
 
     private static Assignment assignment(ResultSet row) throws SQLException {
         return new Assignment(row.getString(1), row.getString(2), row.getLong(3), row.getString(4));
     }
 
-    private static void insert(Connection connection, String into, Assignment assignment)
+    private static void insert(Connection connection, String into, Assignment row)
             throws SQLException {
-        try (PreparedStatement statement =
-                connection.prepareStatement(
-                        into + "(name, value, date, setter) VALUES(?, ?, ?, ?)")) {
-            statement.setString(1, assignment.name());
-            statement.setString(2, assignment.value());
-            statement.setLong(3, assignment.dateMicros());
-            statement.setString(4, assignment.by());
-            statement.executeUpdate();
-        }
-    }
-
-    private static List<Assignment> query(Path file, String text, String parameter)
-            throws SQLException {
-        var all = new ArrayList<Assignment>();
-        try (Connection connection = Sqlite.read(file);
-                PreparedStatement statement = connection.prepareStatement(text)) {
-            statement.setString(1, parameter);
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    all.add(assignment(rows));
-                }
-            }
-        }
-        return all;
+        String text = into + "(name, value, date, setter) VALUES(?, ?, ?, ?)";
+        Sqlite.update(connection, text, row.name(), row.value(), row.dateMicros(), row.by());
     }
 }

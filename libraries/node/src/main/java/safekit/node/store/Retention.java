@@ -1,7 +1,6 @@
 package safekit.node.store;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 
@@ -35,12 +34,7 @@ final class Retention {
                         SELECT id, row_number() OVER (PARTITION BY name ORDER BY id DESC) AS age
                         FROM quota)
                     WHERE age > ? AND id <= (SELECT max(id) FROM command) - ?)""";
-        try (PreparedStatement statement = connection.prepareStatement(text)) {
-            statement.setLong(1, nowMicros - KEPT_MICROS);
-            statement.setLong(2, KEPT_PER_QUOTA);
-            statement.setLong(3, KEPT_ROWS);
-            statement.executeUpdate();
-        }
+        Sqlite.update(connection, text, nowMicros - KEPT_MICROS, KEPT_PER_QUOTA, KEPT_ROWS);
     }
 
     /**
@@ -50,10 +44,6 @@ final class Retention {
         String text =
                 "DELETE FROM %s WHERE date < ? OR id <= (SELECT max(id) FROM %s) - ?"
                         .formatted(table, table);
-        try (PreparedStatement statement = connection.prepareStatement(text)) {
-            statement.setLong(1, nowMicros - KEPT_MICROS);
-            statement.setLong(2, KEPT_ROWS);
-            statement.executeUpdate();
-        }
+        Sqlite.update(connection, text, nowMicros - KEPT_MICROS, KEPT_ROWS);
     }
 }

@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.sqlite.SQLiteConfig;
@@ -24,6 +27,11 @@ final class Sqlite {
                     SQLiteErrorCode.SQLITE_FULL.code,
                     SQLiteErrorCode.SQLITE_IOERR.code,
                     SQLiteErrorCode.SQLITE_CANTOPEN.code);
+
+    /** Converts the current row of a result. */
+    interface RowReader<T> {
+        T read(ResultSet row) throws SQLException;
+    }
 
     private Sqlite() {}
 
@@ -51,6 +59,42 @@ final class Sqlite {
         // file itself has all but the latest changes.
         config.setReadOnly(true);
         return connect(config, file.toUri() + "?immutable=1");
+    }
+
+    static void update(Connection connection, String text, Object... parameters)
+            throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(text)) {
+            bind(statement, parameters);
+            statement.executeUpdate();
+        }
+    }
+
+    static <T> List<T> query(Path file, RowReader<T> reader, String text, Object... parameters)
+            throws SQLException {
+        try (Connection connection = read(file)) {
+            return query(connection, reader, text, parameters);
+        }
+    }
+
+    static <T> List<T> query(
+            Connection connection, RowReader<T> reader, String text, Object... parameters)
+            throws SQLException {
+        var found = new ArrayList<T>();
+        try (PreparedStatement statement = connection.prepareStatement(text)) {
+            bind(statement, parameters);
+            try (ResultSet rows = statement.executeQuery()) {
+                while (rows.next()) {
+                    found.add(reader.read(rows));
+                }
+            }
+        }
+        return found;
+    }
+
+    private static void bind(PreparedStatement statement, Object[] parameters) throws SQLException {
+        for (int i = 0; i < parameters.length; i++) {
+            statement.setObject(i + 1, parameters[i]);
+        }
     }
 
     static void execute(Connection connection, String text) throws SQLException {

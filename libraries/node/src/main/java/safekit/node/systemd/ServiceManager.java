@@ -1,8 +1,9 @@
 package safekit.node.systemd;
 
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import safekit.linux.concurrent.PeriodicTask;
 import safekit.linux.net.LocalDatagram;
 import safekit.linux.sys.CallFailed;
 
@@ -47,7 +48,8 @@ public final class ServiceManager {
     public void ready(Runnable check) {
         tell("READY=1");
         if (!socket.isEmpty() && patienceMicros > 0) {
-            Thread.ofPlatform().name("watchdog").daemon().start(() -> live(check));
+            Duration interval = Duration.of(patienceMicros / SIGNS, ChronoUnit.MICROS);
+            new PeriodicTask("watchdog", interval, () -> live(check)).start();
         }
     }
 
@@ -57,11 +59,8 @@ public final class ServiceManager {
     }
 
     private void live(Runnable check) {
-        while (true) {
-            check.run();
-            tell("WATCHDOG=1");
-            LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(patienceMicros / SIGNS));
-        }
+        check.run();
+        tell("WATCHDOG=1");
     }
 
     private void tell(String what) {

@@ -3,6 +3,7 @@ package safekit.node.farm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -10,6 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import safekit.linux.concurrent.Deadline;
 
 /** A module that stops waits for an answer of its balancer. Without one it would hang for ever. */
 @Timeout(30)
@@ -34,7 +36,7 @@ class BalancerThreadTest {
                     return true;
                 },
                 () -> over.complete(true),
-                System.nanoTime() + Long.MAX_VALUE / 2);
+                Deadline.never());
         assertThat(over.get()).isTrue();
         assertThat(looks).hasValue(3);
         assertThat(failures).hasSize(2).containsOnly("the connections cannot be counted");
@@ -48,7 +50,7 @@ class BalancerThreadTest {
                     throw new IOException("never");
                 },
                 () -> over.complete(true),
-                System.nanoTime());
+                Deadline.after(Duration.ZERO));
         assertThat(over.get()).isTrue();
     }
 }

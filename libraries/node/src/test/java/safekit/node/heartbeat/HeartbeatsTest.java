@@ -50,7 +50,7 @@ final class HeartbeatsTest {
             tap.send(new DatagramPacket(bytes, bytes.length, to));
             assertThat(take(all.refused).reason()).isEqualTo(Refusal.Reason.WRONG_KEY);
             assertThat(receiver.refused(Refusal.Reason.REPLAYED)).isEqualTo(1);
-            assertThat(receiver.refusals()).contains("REPLAYED 1").contains("WRONG_KEY 1");
+            assertThat(receiver.refused(Refusal.Reason.WRONG_KEY)).isEqualTo(1);
             assertThat(all.heard).isEmpty();
         }
     }

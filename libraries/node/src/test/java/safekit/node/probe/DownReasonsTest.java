@@ -39,8 +39,7 @@ class DownReasonsTest {
 
     private static Probe module(Checker.Target to) {
         return new ModuleProbe(
-                new Checker.Module("db", "db", to, false, Source.NOWHERE),
-                new Authorities(Path.of("cacert.crt")));
+                new Checker.Module("db", "db", to, false, Source.NOWHERE), Path.of("cacert.crt"));
     }
 
     @Test
