@@ -1,6 +1,7 @@
 package safekit.node.module;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import safekit.core.ha.protection.Hold;
 import safekit.core.ha.protection.LockAnswer;
 import safekit.core.ha.protection.LockRequest;
 import safekit.core.ha.protection.Protection;
+import safekit.node.home.ModuleHome;
 import safekit.node.module.arbiter.ArbiterClient;
 import safekit.node.module.arbiter.ArbiterRoute;
 import safekit.node.module.arbiter.BucketTransport;
@@ -61,22 +63,16 @@ final class ArbiterLink {
         List<String> nodes = List.of(setup.nodeName(), setup.peerName());
         String pair = String.join(" ", setup.settings().node() == 0 ? nodes : nodes.reversed());
         Duration timeout = Duration.ofNanos(setup.settings().protection().timeoutNanos());
-        List<? extends Transport> transports =
-                BucketUrl.isMeant(name)
-                        ? List.of(
-                                new BucketTransport(
-                                        setup.home(), name, pair, timeout, this::replaced))
-                        : ArbiterRoute.all(
-                                        setup.home().home(),
-                                        setup.cluster(),
-                                        setup.nodeName(),
-                                        name)
-                                .stream()
-                                .map(
-                                        route ->
-                                                new NodeTransport(
-                                                        route, setup.home().name(), pair, timeout))
-                                .toList();
+        ModuleHome home = setup.home();
+        var transports = new ArrayList<Transport>();
+        if (BucketUrl.isMeant(name)) {
+            transports.add(new BucketTransport(home, name, pair, timeout, this::replaced));
+        } else {
+            for (var route :
+                    ArbiterRoute.all(home.home(), setup.cluster(), setup.nodeName(), name)) {
+                transports.add(new NodeTransport(route, home.name(), pair, timeout));
+            }
+        }
         return new ArbiterClient(
                 transports, timeout, this::answered, why -> unreachable(name, why));
     }
@@ -85,19 +81,11 @@ final class ArbiterLink {
         parts.journal().write(Message.ARBITER_UNREACHABLE.line(name, why), 0);
         if (BucketUrl.isMeant(name)) {
             String module = parts.home().name();
-            parts.problems()
-                    .raise(
-                            BUCKET_FAILS,
-                            ProblemCode.BUCKET_FAILS
-                                    .here()
-                                    .in(module)
-                                    .about(name)
-                                    .with("error", why)
-                                    .fixedBy(
-                                            Fix.run(
-                                                            "safekit arbiter add %s -m %s"
-                                                                    .formatted(name, module))
-                                                    .when("when.bucketKey")));
+            Fix fix =
+                    Fix.run("safekit arbiter add %s -m %s".formatted(name, module))
+                            .when("when.bucketKey");
+            Problem problem = ProblemCode.BUCKET_FAILS.here().in(module).about(name);
+            parts.problems().raise(BUCKET_FAILS, problem.with("error", why).fixedBy(fix));
         }
     }
 

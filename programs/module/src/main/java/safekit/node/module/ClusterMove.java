@@ -7,6 +7,8 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.core.diagnostics.message.Message;
+import safekit.linux.concurrent.Threads;
+import safekit.node.module.replication.Replication;
 
 /**
  * Brings a running module into the cluster that was applied last
@@ -16,7 +18,7 @@ import safekit.core.diagnostics.message.Message;
  */
 final class ClusterMove {
     private final Module module;
-    private final ModuleProcess process;
+    private final ModuleParts parts;
     private long used;
     private @Nullable Next next;
     private boolean reading;
@@ -46,21 +48,17 @@ final class ClusterMove {
      * @param id as in {@link ClusterSeen#applied}
      * @param nodes the module's nodes in it
      * @param before the names that these nodes have in the cluster before
-     * @param step makes the move
+     * @param step makes the move, or fails with the reason; what has not moved is then retried
      */
-    record Next(long id, Collection<String> nodes, Map<String, String> before, Step step) {}
-
-    interface Step {
-        /** Moves the module. Fails with the reason; what has not moved then is tried again. */
-        void make() throws IOException;
-    }
+    record Next(
+            long id, Collection<String> nodes, Map<String, String> before, Replication.Move step) {}
 
     /**
      * @param used id of the cluster in which the module began. 0 means that the module needs none;
      *     then the first one that it hears of is no change
      */
-    ClusterMove(ModuleProcess process, Module module, long used) {
-        this.process = process;
+    ClusterMove(ModuleParts parts, Module module, long used) {
+        this.parts = parts;
         this.module = module;
         this.used = used;
     }
@@ -108,8 +106,8 @@ final class ClusterMove {
         try {
             to.step().make();
             used = to.id();
-            process.parts().updateSoon();
-            process.parts().journal().write(Message.CLUSTER_USED.line());
+            parts.updateSoon();
+            parts.journal().write(Message.CLUSTER_USED.line());
         } catch (IOException refused) {
             tell("" + refused.getMessage());
         }
@@ -129,19 +127,17 @@ final class ClusterMove {
     void read(Consumer<String> answer) {
         reading = true;
         int before = renewed;
-        Thread.ofPlatform()
-                .daemon()
-                .name("reads the cluster")
-                .start(
-                        () -> {
-                            try {
-                                Next found = module.read();
-                                process.post(() -> found(found, "", before, answer));
-                            } catch (IOException unusable) {
-                                String why = "" + unusable.getMessage();
-                                process.post(() -> found(null, why, before, answer));
-                            }
-                        });
+        Threads.start(
+                "reads the cluster",
+                () -> {
+                    try {
+                        Next found = module.read();
+                        parts.post(() -> found(found, "", before, answer));
+                    } catch (IOException unusable) {
+                        String why = "" + unusable.getMessage();
+                        parts.post(() -> found(null, why, before, answer));
+                    }
+                });
     }
 
     private void found(@Nullable Next found, String why, int before, Consumer<String> answer) {
@@ -153,7 +149,7 @@ final class ClusterMove {
 
     private void tell(String why) {
         if (!why.isEmpty() && !why.equals(obstacle)) {
-            process.parts().journal().write(Message.CLUSTER_NOT_USED.line(why));
+            parts.journal().write(Message.CLUSTER_NOT_USED.line(why));
         }
         obstacle = why;
     }

@@ -1,5 +1,6 @@
 package safekit.node.module;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,30 +32,24 @@ record ClusterSeen(
 
     /** Reads words such as {@code pulse up 12ab node1 !node2}. */
     static ClusterSeen of(List<String> words) {
-        List<String> all = words.subList(Math.min(NAMES, words.size()), words.size());
+        var members = new ArrayList<String>();
+        var behind = new ArrayList<String>();
         var differences = new TreeMap<String, String>();
-        for (String word : all) {
+        var warnings = new ArrayList<String>();
+        for (String word : words.subList(Math.min(NAMES, words.size()), words.size())) {
             if (word.startsWith(DIFFERS)) {
                 String[] parts = word.substring(DIFFERS.length()).split(" ", 2);
                 differences.put(parts[0], parts[parts.length - 1]);
+            } else if (word.startsWith(WARNING)) {
+                warnings.add(word.substring(WARNING.length()));
+            } else if (word.startsWith(BEHIND)) {
+                behind.add(word.substring(BEHIND.length()));
+            } else {
+                members.add(word);
             }
         }
-        List<String> names =
-                all.stream()
-                        .filter(word -> !word.startsWith(DIFFERS) && !word.startsWith(WARNING))
-                        .toList();
-        return new ClusterSeen(
-                words.size() > 1 ? words.get(1) : "",
-                words.size() > 2 ? Long.parseUnsignedLong(words.get(2), 16) : 0,
-                names.stream().filter(name -> !name.startsWith(BEHIND)).toList(),
-                names.stream()
-                        .filter(name -> name.startsWith(BEHIND))
-                        .map(name -> name.substring(BEHIND.length()))
-                        .toList(),
-                differences,
-                all.stream()
-                        .filter(word -> word.startsWith(WARNING))
-                        .map(word -> word.substring(WARNING.length()))
-                        .toList());
+        String others = words.size() > 1 ? words.get(1) : "";
+        long applied = words.size() > 2 ? Long.parseUnsignedLong(words.get(2), 16) : 0;
+        return new ClusterSeen(others, applied, members, behind, differences, warnings);
     }
 }

@@ -12,6 +12,7 @@ import safekit.core.ha.mirror.Event;
 import safekit.core.ha.mirror.Event.FenceAgentEnded.Outcome;
 import safekit.core.ha.mirror.MirrorState;
 import safekit.core.ha.protection.PowerOffReports;
+import safekit.linux.concurrent.Threads;
 import safekit.node.fencing.FenceDevice;
 import safekit.node.setup.ModuleSetup;
 
@@ -123,22 +124,18 @@ final class FencingLink {
 
     private void replaceWorker(@Nullable Request first) {
         close();
-        worker = Thread.ofPlatform().daemon().name("fence agent").start(() -> work(first));
+        worker = Threads.start("fence agent", () -> work(first));
     }
 
-    private void work(@Nullable Request first) {
-        try {
-            if (first == null) {
-                monitor();
-            } else {
-                run(first);
-            }
-            while (true) {
-                boolean _ = monitorNow.tryAcquire(MONITOR_INTERVAL.toSeconds(), TimeUnit.SECONDS);
-                monitor();
-            }
-        } catch (InterruptedException replaced) {
-            Thread.currentThread().interrupt();
+    private void work(@Nullable Request first) throws InterruptedException {
+        if (first == null) {
+            monitor();
+        } else {
+            run(first);
+        }
+        while (true) {
+            boolean _ = monitorNow.tryAcquire(MONITOR_INTERVAL.toSeconds(), TimeUnit.SECONDS);
+            monitor();
         }
     }
 
@@ -166,21 +163,11 @@ final class FencingLink {
             }
             boolean off = request.powersOff() || used.status() == FenceDevice.Power.OFF;
             long timeout = used.timeout().toNanos();
-            loop.post(
-                    () ->
-                            finished(
-                                    request,
-                                    off ? Outcome.PEER_OFF : Outcome.ANSWERED,
-                                    "",
-                                    timeout));
+            Outcome outcome = off ? Outcome.PEER_OFF : Outcome.ANSWERED;
+            loop.post(() -> finished(request, outcome, "", timeout));
         } catch (IOException failed) {
-            loop.post(
-                    () ->
-                            finished(
-                                    request,
-                                    Outcome.FAILED,
-                                    String.valueOf(failed.getMessage()),
-                                    0));
+            String why = String.valueOf(failed.getMessage());
+            loop.post(() -> finished(request, Outcome.FAILED, why, 0));
         }
     }
 

@@ -2,19 +2,17 @@ package safekit.node.module;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import safekit.core.base.DisplayState;
 import safekit.core.base.Obstacle;
 import safekit.core.base.Substate;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleRules;
 import safekit.core.config.module.address.VirtualIp;
-import safekit.core.ha.failover.RuleAction;
 import safekit.core.ha.failover.RuleBook;
-import safekit.core.ha.failover.Verdict;
 import safekit.core.ha.light.Light;
 import safekit.core.ha.light.Work;
 import safekit.core.ha.mirror.ModuleCommand;
@@ -26,11 +24,8 @@ import safekit.node.farm.FarmTraffic;
  * Runs the state machine of a farm or light module, and carries out what it decides. Only the
  * thread of the loop may use it.
  */
-final class LightEffectExecutor
-        implements ModuleLoop.Machine<Light.Event>, RuleBook.Wanted, Orders.Automaton {
-    private final ModuleParts parts;
+final class LightEffectExecutor extends EffectExecutor implements ModuleLoop.Machine<Light.Event> {
     private final ModuleLoop<Light.Event> loop;
-    private final Orders orders;
     private final RuleBook rules;
     private final @Nullable FarmTraffic traffic;
     private Light state;
@@ -44,13 +39,12 @@ final class LightEffectExecutor
             ModuleConfig config,
             @Nullable FarmTraffic traffic,
             Runnable reboot) {
-        this.parts = parts;
+        super(parts, reboot);
         this.loop = loop;
         this.traffic = traffic;
         VirtualIp vip = config.vip();
         boolean scripted = vip != null && vip.scriptControl();
         state = new Light(new Light.Settings(vip != null, traffic != null && !scripted));
-        orders = new Orders(parts, loop::post, reboot, this);
         rules = new RuleBook(ModuleRules.of(config), this);
     }
 
@@ -62,10 +56,6 @@ final class LightEffectExecutor
     /** The present state of the state machine. */
     Light state() {
         return state;
-    }
-
-    Orders orders() {
-        return orders;
     }
 
     @Override
@@ -97,8 +87,13 @@ final class LightEffectExecutor
     }
 
     @Override
-    public boolean ready() {
-        return state.shown().substate() == Substate.Ready;
+    DisplayState shown() {
+        return state.shown();
+    }
+
+    @Override
+    boolean settled() {
+        return state.tasksDone();
     }
 
     @Override
@@ -121,7 +116,7 @@ final class LightEffectExecutor
             }
             case Light.Effect.KillScript _ -> parts.scripts().kill();
             case Light.Effect.CutOff _ -> cutOff();
-            case Light.Effect.Reply(long token, String error) -> orders.reply(token, error);
+            case Light.Effect.Reply(long token, String error) -> reply(token, error);
             case Light.Effect.Log(var line) -> parts.journal().write(line);
             case Light.Effect.Show(var shown) ->
                     parts.board().set("state.local", shown.toString(), "heart");
@@ -179,7 +174,7 @@ final class LightEffectExecutor
             parts.board().set("farm.refused", Long.toString(traffic.refused()), "vipd");
         }
         evaluate();
-        orders.follow(parts);
+        follow();
         parts.turned(state.shown(), ScriptTable.Options.FARM);
     }
 
@@ -193,11 +188,6 @@ final class LightEffectExecutor
     }
 
     @Override
-    public void because(Verdict.Act rule, List<String> resources) {
-        parts.because(rule, resources);
-    }
-
-    @Override
     public void waitRule(String label) {
         loop.raise(_ -> new Light.Event.WaitRule(label));
     }
@@ -206,10 +196,5 @@ final class LightEffectExecutor
     public void untested(String awaited) {
         parts.journal().awaits(awaited);
         loop.raise(_ -> new Light.Event.ResourcesAwaited(!awaited.isEmpty()));
-    }
-
-    @Override
-    public void act(RuleAction action, String label) {
-        orders.fromRule(action, label);
     }
 }

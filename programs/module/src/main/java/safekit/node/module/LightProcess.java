@@ -8,10 +8,10 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import safekit.core.base.DisplayState;
 import safekit.core.config.cluster.ClusterChange;
 import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.service.Mode;
 import safekit.core.diagnostics.message.LogLine;
 import safekit.core.diagnostics.message.Message;
 import safekit.core.ha.light.Light;
@@ -21,8 +21,10 @@ import safekit.node.home.ModuleHome;
 import safekit.node.module.Requests.Answer;
 import safekit.node.module.report.DifferenceLog;
 import safekit.node.module.report.Journal;
+import safekit.node.order.ModuleStart;
 import safekit.node.script.Scripts;
 import safekit.node.setup.ActiveCluster;
+import safekit.node.setup.ActiveConfig;
 
 /** Connects all parts of a running light module or farm. */
 final class LightProcess implements ModuleProcess {
@@ -30,9 +32,9 @@ final class LightProcess implements ModuleProcess {
     private static final long PULSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ModuleLoop<Light.Event> loop;
-    private final ModuleHome home;
     private final ModuleParts parts;
-    private final @Nullable Farm farm;
+    private final ModuleStart arguments;
+    private final ModuleConfig initialConfig;
     private final @Nullable FarmTraffic traffic;
     private final LightEffectExecutor edge;
     private final ClusterMove cluster;
@@ -41,46 +43,21 @@ final class LightProcess implements ModuleProcess {
     /** How often the module has moved to another cluster. */
     private int moves;
 
-    /** Finds out what the applied cluster means for a farm. */
-    @FunctionalInterface
-    interface Farm {
-        /**
-         * Returns the farm's setup in the applied cluster. Fails with the reason when the module
-         * has no part in the cluster. Looking up names may take seconds.
-         *
-         * @param run 0 for the first call in this process, then 1, and so on
-         */
-        FarmSetup in(int run) throws IOException;
-    }
-
-    /**
-     * Opens the files of the module. A farm begins to speak with its other nodes.
-     *
-     * @param farm null for a light module
-     */
-    LightProcess(
-            ModuleHome home,
-            ModuleConfig config,
-            @Nullable Farm farm,
-            Scripts scripts,
-            Journal journal,
-            Runnable reboot)
-            throws IOException {
+    /** Opens the module's files. A farm also starts communicating with its other nodes. */
+    LightProcess(ModuleStart arguments, Journal journal, Runnable reboot) throws IOException {
+        ModuleHome home = arguments.module();
+        ModuleConfig config = ActiveConfig.complete(home);
+        this.arguments = arguments;
+        initialConfig = config;
         // Before anything is opened: the start may have to wait, and is tried again.
-        FarmSetup first = farm == null ? null : farm.in(0);
-        this.home = home;
+        FarmSetup first = config.mode() == Mode.LIGHT ? null : farmSetup(0);
+        var scripts = new Scripts(home, config.user(), journal::ofTask);
         loop = new ModuleLoop<>(PULSE_NANOS, home.name(), journal);
-        parts =
-                new ModuleParts(
-                        home,
-                        config,
-                        journal,
-                        scripts,
-                        loop,
-                        (task, success, detail) ->
-                                loop.raise(_ -> new Light.Event.Ended(task, success, detail)));
-        this.farm = farm;
-        differences = new DifferenceLog(parts::tellDifference);
+        TaskRunner.Done done =
+                (task, success, detail) ->
+                        loop.raise(_ -> new Light.Event.Ended(task, success, detail));
+        parts = new ModuleParts(home, config, journal, scripts, loop, done);
+        differences = new DifferenceLog(journal);
         traffic = first == null ? null : FarmTraffic.start(first, new FromTraffic());
         if (traffic != null) {
             parts.missedOnlyIf(() -> !traffic.holdsBack());
@@ -91,18 +68,28 @@ final class LightProcess implements ModuleProcess {
         edge = new LightEffectExecutor(parts, loop, config, traffic, reboot);
         long id = first == null ? 0 : first.conversation().identity().cluster();
         ClusterConfig used = first == null ? null : ActiveCluster.read(home.home()).config();
-        cluster = new ClusterMove(this, new InCluster(used), id);
+        cluster = new ClusterMove(parts, new InCluster(used), id);
+    }
+
+    /**
+     * The farm's setup in the applied cluster. Fails if the module has no part in that cluster.
+     * Name lookups may take seconds.
+     *
+     * @param run 0 for the first cluster of this process, then 1, and so on
+     */
+    private FarmSetup farmSetup(int run) throws IOException {
+        return ActiveCluster.farm(
+                arguments.module(),
+                initialConfig,
+                arguments.moduleId(),
+                arguments.nodeName(),
+                arguments.incarnation() + run);
     }
 
     @Override
-    public void start(Start start) throws IOException {
+    public void start(ModuleStart start) throws IOException {
         parts.start(start);
         loop.start(edge, now -> new Light.Event.Started(now, start.order()));
-    }
-
-    @Override
-    public int awaitEnd(long timeoutMillis) throws InterruptedException {
-        return loop.awaitEnd(timeoutMillis);
     }
 
     /**
@@ -117,18 +104,13 @@ final class LightProcess implements ModuleProcess {
     }
 
     @Override
-    public void post(Runnable action) {
-        loop.post(action);
-    }
-
-    @Override
     public ModuleParts parts() {
         return parts;
     }
 
     @Override
-    public Orders orders() {
-        return edge.orders();
+    public EffectExecutor executor() {
+        return edge;
     }
 
     @Override
@@ -149,16 +131,6 @@ final class LightProcess implements ModuleProcess {
     @Override
     public void reconfigure(ModuleConfig next) {
         edge.reconfigure(parts.reconfigure(next));
-    }
-
-    @Override
-    public boolean settled() {
-        return edge.state().tasksDone();
-    }
-
-    @Override
-    public DisplayState shown() {
-        return edge.state().shown();
     }
 
     @Override
@@ -201,12 +173,12 @@ final class LightProcess implements ModuleProcess {
 
         @Override
         public ClusterMove.Next read() throws IOException {
-            ActiveCluster applied = ActiveCluster.read(home.home());
+            ActiveCluster applied = ActiveCluster.read(parts.home().home());
             ClusterConfig before = used;
-            if (farm == null || traffic == null || before == null) {
+            if (traffic == null || before == null) {
                 return new ClusterMove.Next(applied.id(), List.of(), Map.of(), () -> {});
             }
-            FarmSetup next = farm.in(moves + 1);
+            FarmSetup next = farmSetup(moves + 1);
             next.requireAddresses();
             return new ClusterMove.Next(
                     next.conversation().identity().cluster(),

@@ -5,10 +5,10 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.address.VirtualIp;
 import safekit.core.config.module.service.Mode;
+import safekit.linux.concurrent.Interrupts;
 import safekit.linux.file.SpaceReserve;
 import safekit.linux.fuse.FuseMount;
 import safekit.linux.process.OomProtection;
@@ -23,7 +23,6 @@ import safekit.node.module.report.Journal;
 import safekit.node.order.ModuleStart;
 import safekit.node.script.OrphanedScript;
 import safekit.node.script.Scripts;
-import safekit.node.setup.ActiveCluster;
 import safekit.node.setup.ActiveConfig;
 import safekit.node.setup.ModuleSetup;
 import safekit.node.socket.HostNames;
@@ -122,15 +121,7 @@ public final class Main {
         ModuleHome home = arguments.module();
         ModuleProcess module;
         try {
-            module =
-                    WaitingStart.await(
-                            home,
-                            journal,
-                            feed,
-                            () ->
-                                    ActiveCluster.check(
-                                            home, arguments.moduleId(), arguments.nodeName()),
-                            () -> begin(arguments, journal));
+            module = WaitingStart.await(arguments, journal, feed, () -> begin(arguments, journal));
         } catch (IOException e) {
             errors.println("Error: " + e.getMessage());
             journal.lastWords(String.valueOf(e.getMessage()), START_ERROR_MILLIS);
@@ -139,13 +130,7 @@ public final class Main {
         if (module == null) {
             return ModuleProcess.ENDED;
         }
-        module.start(
-                new ModuleProcess.Start(
-                        arguments.incarnation(),
-                        arguments.receiver(),
-                        arguments.reservedNanos(),
-                        arguments.failover(),
-                        arguments.order()));
+        module.start(arguments);
         var socket = ModuleSocket.open(home.socket(), feed, new Requests(module)::answer);
         int code = module.awaitEnd(Long.MAX_VALUE);
         socket.close();
@@ -155,18 +140,14 @@ public final class Main {
 
     private static ModuleProcess begin(ModuleStart arguments, Journal journal) throws IOException {
         ModuleConfig config = ActiveConfig.read(arguments.module());
-        dropLeft(arguments.module(), config.vip(), journal);
+        VirtualIp vip = config.vip();
+        if (vip != null) {
+            // safekit vip set may have assigned the addresses while the module was stopped.
+            VirtualAddresses.left(arguments.module(), vip, journal::ofTask).drop();
+        }
         return config.mode() == Mode.MIRROR
                 ? mirror(arguments, journal)
-                : light(arguments, journal);
-    }
-
-    /** Removes the addresses that {@code safekit vip set} gave to the stopped module. */
-    private static void dropLeft(ModuleHome home, @Nullable VirtualIp vip, Journal journal)
-            throws IOException {
-        if (vip != null) {
-            VirtualAddresses.left(home, vip, journal::ofTask).drop();
-        }
+                : new LightProcess(arguments, journal, Main::reboot);
     }
 
     private static ModuleProcess mirror(ModuleStart arguments, Journal journal) throws IOException {
@@ -184,22 +165,6 @@ public final class Main {
                 new Scripts(home, setup.config().user(), journal::ofTask),
                 journal,
                 Main::reboot);
-    }
-
-    private static ModuleProcess light(ModuleStart arguments, Journal journal) throws IOException {
-        ModuleHome home = arguments.module();
-        ModuleConfig config = ActiveConfig.complete(home);
-        LightProcess.Farm farm =
-                run ->
-                        ActiveCluster.farm(
-                                home,
-                                config,
-                                arguments.moduleId(),
-                                arguments.nodeName(),
-                                arguments.incarnation() + run);
-        var scripts = new Scripts(home, config.user(), journal::ofTask);
-        boolean light = config.mode() == Mode.LIGHT;
-        return new LightProcess(home, config, light ? null : farm, scripts, journal, Main::reboot);
     }
 
     private static Addresses addresses(ModuleSetup setup, Journal journal) throws IOException {
@@ -232,6 +197,7 @@ public final class Main {
         }
     }
 
+    /** A slow {@code shutdown} is left running, so that it can outlive this process. */
     private static void reboot() {
         try {
             Process shutdown =
@@ -239,13 +205,12 @@ public final class Main {
                             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                             .redirectError(ProcessBuilder.Redirect.DISCARD)
                             .start();
-            if (shutdown.waitFor(10, TimeUnit.SECONDS) && shutdown.exitValue() != 0) {
+            boolean ended = Interrupts.orElse(() -> shutdown.waitFor(10, TimeUnit.SECONDS), false);
+            if (ended && shutdown.exitValue() != 0) {
                 throw new IOException("shutdown ended with " + shutdown.exitValue());
             }
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 }

@@ -2,15 +2,15 @@ package safekit.node.module;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.Check;
-import safekit.core.base.Substate;
+import safekit.core.base.DisplayState;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleRules;
 import safekit.core.config.module.replication.Rfs;
@@ -21,10 +21,8 @@ import safekit.core.diagnostics.status.ProtectionState;
 import safekit.core.diagnostics.status.ProtectionWatch;
 import safekit.core.diagnostics.status.StaleState;
 import safekit.core.ha.failover.DefaultRules;
-import safekit.core.ha.failover.RuleAction;
 import safekit.core.ha.failover.RuleBook;
 import safekit.core.ha.failover.RuleSet;
-import safekit.core.ha.failover.Verdict;
 import safekit.core.ha.generation.GenerationRecord;
 import safekit.core.ha.generation.SyncPolicy;
 import safekit.core.ha.mirror.Effect;
@@ -43,11 +41,10 @@ import safekit.node.address.Lease;
 import safekit.node.heartbeat.Heartbeats;
 import safekit.node.heartbeat.StoredRivalKey;
 import safekit.node.module.replication.Replication;
-import safekit.node.module.report.CopyResources;
 import safekit.node.module.report.FailoverFigures;
-import safekit.node.module.report.RefusedTraffic;
-import safekit.node.module.report.StreamFigures;
+import safekit.node.module.report.ReplicationFigures;
 import safekit.node.probe.Witnesses;
+import safekit.node.problem.ProblemBoard;
 import safekit.node.setup.ModuleSetup;
 import safekit.node.store.GenerationFile;
 
@@ -55,31 +52,22 @@ import safekit.node.store.GenerationFile;
  * Runs the state machine of a mirror, and carries out what it decides. Only the thread of the loop
  * may use it.
  */
-final class MirrorEffectExecutor
-        implements ModuleLoop.Machine<Event>, RuleBook.Wanted, Orders.Automaton {
-    /** The parts that only mirrors have, on which the state machine's decisions act. */
-    record Means(
-            GenerationFile generation,
-            Replication replication,
-            Addresses addresses,
-            SyncWatch sync) {}
-
-    private final ModuleParts parts;
-    private final Means means;
+final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Machine<Event> {
+    private final GenerationFile generationFile;
+    private final Replication replication;
+    private final Addresses addresses;
+    private final SyncWatch sync;
     private final ModuleLoop<Event> loop;
-    private final Orders orders;
     private final RuleBook rules;
     private final PeerResources peer;
     private final PeerHardware hardware;
-    private final StreamFigures figures;
-    private final CopyResources copy;
+    private final ReplicationFigures figures;
     private final FailoverFigures failovers;
     private final DiskWatch disk;
     private final StoredRivalKey rivalKey;
     private final ArbiterLink arbiter;
     private final FencingLink fencing;
     private @Nullable Heartbeats heartbeats;
-    private @Nullable RefusedTraffic refused;
     private Witnesses witnesses;
     private @Nullable Rfs rfs;
     private final ProtectionWatch protectionWatch = new ProtectionWatch();
@@ -87,43 +75,48 @@ final class MirrorEffectExecutor
     private volatile MirrorState state;
 
     MirrorEffectExecutor(
-            MirrorState idle,
-            ModuleParts parts,
-            Means means,
-            Witnesses witnesses,
-            ModuleLoop<Event> loop,
             ModuleSetup setup,
-            Runnable reboot) {
-        state = idle;
-        this.parts = parts;
-        this.means = means;
-        this.witnesses = witnesses;
+            ModuleParts parts,
+            ModuleLoop<Event> loop,
+            GenerationFile generationFile,
+            Replication replication,
+            Addresses addresses,
+            Runnable reboot)
+            throws IOException {
+        super(parts, reboot);
+        this.generationFile = generationFile;
+        this.replication = replication;
+        this.addresses = addresses;
         this.loop = loop;
         rfs = setup.config().rfs();
+        sync = new SyncWatch(rfs, parts);
+        state = MirrorState.idle(setup.settings(), generationFile.generation());
+        Duration timeout = Duration.ofNanos(setup.settings().timeoutNanos());
+        witnesses = Witnesses.of(setup.config().checkers(), timeout);
         protection = ConfiguredProtection.of(setup.config());
-        orders = new Orders(parts, loop::post, reboot, this);
         RuleSet all = ModuleRules.of(setup.config());
         rules = new RuleBook(all, this);
         Consumer<Map<String, String>> sender =
                 told -> Objects.requireNonNull(heartbeats).tell(state.incarnation(), told);
         peer = new PeerResources(all, sender);
         hardware = new PeerHardware(setup.home(), sender);
-        figures = new StreamFigures(parts.board(), means.replication()::figures);
-        copy = new CopyResources(parts.board(), means.replication()::progress);
+        figures = new ReplicationFigures(parts.board());
         arbiter = new ArbiterLink(parts, loop);
         fencing = new FencingLink(parts, loop);
         failovers = new FailoverFigures(parts.board());
-        disk =
-                new DiskWatch(
-                        means.replication().probe(), setup.config().replication(), parts, loop);
+        disk = new DiskWatch(replication.probe(), setup.config().replication(), parts, loop);
         if (rfs != null) {
-            parts.problems().addSource("the mounts", means.replication()::checkMounts);
+            parts.problems().addSource("the mounts", replication::checkMounts);
         }
         rivalKey =
                 new StoredRivalKey(
                         setup.home().userVar().resolve("rival.key"),
-                        !idle.generation().peer().isEmpty(),
+                        !state.generation().peer().isEmpty(),
                         problem -> parts.journal().write(Message.PRINT_EVENT.line(problem)));
+    }
+
+    SyncWatch sync() {
+        return sync;
     }
 
     ArbiterLink arbiter() {
@@ -151,9 +144,6 @@ final class MirrorEffectExecutor
     /** Connects the heartbeats. They need this object, so they are opened after it. */
     void connect(Heartbeats theHeartbeats) {
         heartbeats = theHeartbeats;
-        refused =
-                new RefusedTraffic(
-                        parts.board(), theHeartbeats::refused, means.replication()::refused);
     }
 
     /**
@@ -176,10 +166,6 @@ final class MirrorEffectExecutor
         return state;
     }
 
-    Orders orders() {
-        return orders;
-    }
-
     // ---- the machine
 
     @Override
@@ -192,7 +178,7 @@ final class MirrorEffectExecutor
         boolean begins = step.next().phase() == Phase.STARTING && state.phase() != Phase.STARTING;
         Phase before = state.phase();
         if (TakeoverForecast.isImminent(state, step.next())) {
-            means.addresses().expect();
+            addresses.expect();
         }
         state = step.next();
         parts.journal().event(during, state.inTransition());
@@ -216,8 +202,7 @@ final class MirrorEffectExecutor
     @Override
     public void timePassed(long nowNanos) {
         happened(new Event.Tick(nowNanos));
-        means.addresses()
-                .lease(new Lease(nowNanos, state.addressLifetimeNanos(), state.renewsAddresses()));
+        addresses.lease(new Lease(nowNanos, state.addressLifetimeNanos(), state.renewsAddresses()));
     }
 
     @Override
@@ -230,7 +215,7 @@ final class MirrorEffectExecutor
             case Effect.Persist(var generation) -> persist(generation);
             case Effect.SendHeartbeat heartbeat -> {
                 Objects.requireNonNull(heartbeats).send(heartbeat.heartbeat());
-                means.replication().execute(heartbeat);
+                replication.execute(heartbeat);
             }
             case Effect.SendRivalStatus(var heartbeat) ->
                     Objects.requireNonNull(heartbeats).tellRival(heartbeat);
@@ -248,28 +233,28 @@ final class MirrorEffectExecutor
                 parts.tasks().run(run.task(), () -> carryOut(run.step()));
             }
             case Effect.KillScript _ -> parts.scripts().kill();
-            case Effect.AnnounceAddresses _ -> means.addresses().announceAgain();
+            case Effect.AnnounceAddresses _ -> addresses.announceAgain();
             case Effect.DropAddressesNow _ -> {
                 parts.windows().cutOff();
                 dropAddresses();
             }
             case Effect.Acknowledge(var rule) when rule == Effect.AckRule.NOTHING -> {
-                means.replication().execute(effect);
+                replication.execute(effect);
                 parts.scripts().roleLost();
             }
-            case Effect.Reply(long token, String error) -> orders.reply(token, error);
+            case Effect.Reply(long token, String error) -> reply(token, error);
             case Effect.Log(var line) -> parts.journal().write(line.in(parts.home().name()));
             case Effect.SetResource(String name, String value, String by) ->
                     parts.board().set(name, value, by);
             case Effect.Exit(boolean forced) ->
                     loop.stop(forced ? ModuleProcess.FORCED : ModuleProcess.ENDED);
-            default -> means.replication().execute(effect);
+            default -> replication.execute(effect);
         }
     }
 
     private void persist(GenerationRecord generation) {
         try {
-            means.generation().write(generation);
+            generationFile.write(generation);
         } catch (IOException e) {
             throw new UncheckedIOException("the tuple cannot be written", e);
         }
@@ -281,7 +266,7 @@ final class MirrorEffectExecutor
      */
     private void dropAddresses() {
         try {
-            means.addresses().drop();
+            addresses.drop();
         } catch (IOException e) {
             throw new UncheckedIOException("a virtual address cannot be given up", e);
         }
@@ -293,7 +278,7 @@ final class MirrorEffectExecutor
      */
     private void unmount() {
         try {
-            means.replication().unmount();
+            replication.unmount();
         } catch (IOException e) {
             throw new UncheckedIOException("a directory cannot be unmounted", e);
         }
@@ -305,20 +290,19 @@ final class MirrorEffectExecutor
             case Task.Script(var call) -> {
                 return parts.scripts().run(call);
             }
-            case Task.Check _ -> means.replication().check();
+            case Task.Check _ -> replication.check();
             case Task.SaveOwnFiles _ ->
-                    means.replication().saveOwnFiles(() -> state.phase() != Phase.WAITING);
+                    replication.saveOwnFiles(() -> state.phase() != Phase.WAITING);
             case Task.Mount _ -> {
                 // Whether somebody has the addresses is asked while the directories are mounted.
-                means.addresses().expect();
-                means.replication().mount();
+                addresses.expect();
+                replication.mount();
             }
-            case Task.SyncImages _ ->
-                    means.replication().syncImages(() -> state.phase() == Phase.PRIMARY);
-            case Task.UnmountImages _ -> means.replication().unmountImages();
-            case Task.FinishWrites _ -> means.replication().finishWrites();
+            case Task.SyncImages _ -> replication.syncImages(() -> state.phase() == Phase.PRIMARY);
+            case Task.UnmountImages _ -> replication.unmountImages();
+            case Task.FinishWrites _ -> replication.finishWrites();
             case Task.Unmount _ -> unmount();
-            case Task.TakeAddresses _ -> means.addresses().claim();
+            case Task.TakeAddresses _ -> addresses.claim();
             case Task.DropAddresses _ -> dropAddresses();
             case Task.Reach _ -> throw new Check.BrokenInvariant("milestones stay in core");
         }
@@ -327,28 +311,24 @@ final class MirrorEffectExecutor
 
     @Override
     public void turned() {
-        Objects.requireNonNull(refused).show(System.nanoTime());
-        figures.show(System.nanoTime(), state.phase());
-        means.sync().turned(state, System.currentTimeMillis());
-        if (means.sync().due(LocalDateTime.now(ZoneId.systemDefault()))) {
+        figures.showRefused(Objects.requireNonNull(heartbeats)::refused, replication::refused);
+        figures.showStream(state.phase(), replication::figures);
+        sync.turned(state, System.currentTimeMillis());
+        if (sync.due(LocalDateTime.now(ZoneId.systemDefault()))) {
             loop.raise(time -> new Event.SyncDue(time, true));
         }
-        copy.show(System.nanoTime());
-        means.addresses().report((name, value) -> parts.board().set(name, value, "vipplug"));
+        figures.showResync(replication::progress);
+        addresses.report((name, value) -> parts.board().set(name, value, "vipplug"));
         peer.tell(parts.board().snapshot(), System.nanoTime());
-        hardware.tell(System.nanoTime());
+        hardware.tell();
         disk.turned(state);
-        parts.problems().replace("heartbeats", StaleState.ofPeer(parts.home().name(), state));
-        parts.problems()
-                .replace(
-                        "networks",
-                        StaleState.ofNetworks(parts.home().name(), state, parts.board()::value));
-        parts.problems()
-                .replace(
-                        "failover",
-                        failovers.problems(parts.home().name(), state, System.nanoTime()));
+        String module = parts.home().name();
+        ProblemBoard problems = parts.problems();
+        problems.replace("heartbeats", StaleState.ofPeer(module, state));
+        problems.replace("networks", StaleState.ofNetworks(module, state, parts.board()::value));
+        problems.replace("failover", failovers.problems(module, state, System.nanoTime()));
         evaluate();
-        orders.follow(parts);
+        follow();
         parts.turned(state.shown(), ScriptTable.Options.MIRROR);
     }
 
@@ -371,8 +351,13 @@ final class MirrorEffectExecutor
     // ---- orders
 
     @Override
-    public boolean ready() {
-        return state.shown().substate() == Substate.Ready;
+    DisplayState shown() {
+        return state.shown();
+    }
+
+    @Override
+    boolean settled() {
+        return state.tasksDone();
     }
 
     @Override
@@ -388,13 +373,8 @@ final class MirrorEffectExecutor
 
     /** Takes an administrator's choice how the next resync copies. It answers later. */
     void policy(SyncPolicy.Kind kind, String uid, boolean checked, Consumer<String> answer) {
-        long token = orders.awaited(answer);
+        long token = awaited(answer);
         loop.raise(now -> new Event.PolicyRequested(now, kind, uid, checked, token));
-    }
-
-    @Override
-    public void because(Verdict.Act rule, List<String> resources) {
-        parts.because(rule, resources);
     }
 
     @Override
@@ -411,10 +391,5 @@ final class MirrorEffectExecutor
     @Override
     public void forceUptodate(boolean holds) {
         loop.raise(now -> new Event.ForceUptodate(now, holds));
-    }
-
-    @Override
-    public void act(RuleAction action, String label) {
-        orders.fromRule(action, label);
     }
 }

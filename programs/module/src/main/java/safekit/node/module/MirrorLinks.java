@@ -154,31 +154,27 @@ final class MirrorLinks implements ClusterMove.Module {
      *
      * @param cluster takes the change when the module has to move to another cluster first
      */
-    ModuleProcess.Links links(ClusterMove cluster) throws IOException {
+    Replication.Move links(ClusterMove cluster) throws IOException {
         ModuleSetup next = next();
         Replication.Move stream = replication.to(next);
-        return new ModuleProcess.Links() {
-            @Override
-            public String refusal() {
-                if (!hasSameProtection(next) && needsProtection()) {
-                    return ("%1$s is unreachable, so the protection against split brain cannot change"
-                                    + " now. Bring %1$s back first; safekit status -m %2$s shows other options")
-                            .formatted(setup.peerName(), setup.home().name());
-                }
-                return edge.state().peerRuns() ? whileBothRun(next) : "";
+        return () -> {
+            if (!hasSameProtection(next) && needsProtection()) {
+                throw new IOException(
+                        ("%1$s is unreachable, so the protection against split brain cannot change"
+                                        + " now. Bring %1$s back first; safekit status -m %2$s shows other options")
+                                .formatted(setup.peerName(), setup.home().name()));
             }
-
-            @Override
-            public void reconfigure() throws IOException {
-                if (isMove(next)) {
-                    cluster.renew(move(next, stream));
-                } else if (!isSame(next)) {
-                    stream.make();
-                    speak(next);
-                } else {
-                    // A wrong fence device can be corrected even while the node waits for it.
-                    edge.fencing().use(next);
-                }
+            if (edge.state().peerRuns()) {
+                requireSafeWhileBothRun(next);
+            }
+            if (isMove(next)) {
+                cluster.renew(move(next, stream));
+            } else if (!isSame(next)) {
+                stream.make();
+                speak(next);
+            } else {
+                // A wrong fence device can be corrected even while the node waits for it.
+                edge.fencing().use(next);
             }
         };
     }
@@ -212,10 +208,10 @@ final class MirrorLinks implements ClusterMove.Module {
     }
 
     /**
-     * Why the change is not possible now; empty when it is. The other node changes later. Until
-     * then both must hear each other, and must agree on when one is lost.
+     * The other node applies the change later. Until then, both nodes must still receive each
+     * other's heartbeats and agree on the timeout.
      */
-    private String whileBothRun(ModuleSetup next) {
+    private void requireSafeWhileBothRun(ModuleSetup next) throws IOException {
         Heart then = Objects.requireNonNull(next.config().heart());
         Heart now = Objects.requireNonNull(setup.config().heart());
         List<String> reasons =
@@ -225,11 +221,10 @@ final class MirrorLinks implements ClusterMove.Module {
                         !then.shortestPulse().equals(now.shortestPulse())
                                 || !then.longestTimeout().equals(now.longestTimeout()),
                         setup.routes().stream().anyMatch(route -> isHeardThen(route, next)));
-        return reasons.isEmpty()
-                ? ""
-                : reasons.getFirst()
-                        + ", which can be while the module is ALONE only. "
-                        + withoutSecondary();
+        if (!reasons.isEmpty()) {
+            String why = reasons.getFirst() + ", which can be while the module is ALONE only. ";
+            throw new IOException(why + withoutSecondary());
+        }
     }
 
     /** How to apply a configuration while the secondary is stopped. Both nodes say the same. */

@@ -1,12 +1,10 @@
 package safekit.node.module;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
-import safekit.core.base.DisplayState;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.diagnostics.message.Message;
 import safekit.core.diagnostics.status.Condition;
@@ -16,7 +14,6 @@ import safekit.core.ha.generation.GenerationRecord;
 import safekit.core.ha.mirror.Command;
 import safekit.core.ha.mirror.Event;
 import safekit.core.ha.mirror.MirrorState;
-import safekit.core.ha.mirror.ModuleCommand;
 import safekit.core.replication.volume.ReplicationFailure;
 import safekit.linux.clock.BootId;
 import safekit.node.address.Addresses;
@@ -24,6 +21,7 @@ import safekit.node.module.replication.Replication;
 import safekit.node.module.report.DifferenceLog;
 import safekit.node.module.report.Journal;
 import safekit.node.module.report.ResourceBoard;
+import safekit.node.order.ModuleStart;
 import safekit.node.probe.Witnesses;
 import safekit.node.script.Scripts;
 import safekit.node.setup.ModuleSetup;
@@ -36,7 +34,6 @@ final class MirrorProcess implements ModuleProcess {
     private final ModuleParts parts;
     private final GenerationFile generation;
     private final Replication replication;
-    private final SyncWatch sync;
     private final MirrorEffectExecutor edge;
     private final ClusterMove cluster;
     private final MirrorRequests requests;
@@ -64,40 +61,26 @@ final class MirrorProcess implements ModuleProcess {
             Journal journal,
             Runnable reboot)
             throws IOException {
-        ModuleConfig config = setup.config();
         module = setup.home().name();
         loop = new ModuleLoop<>(setup.settings().pulseNanos(), setup.home().name(), journal);
-        parts =
-                new ModuleParts(
-                        setup.home(),
-                        config,
-                        journal,
-                        scripts,
-                        loop,
-                        (task, success, detail) ->
-                                loop.raise(now -> new Event.TaskEnded(now, task, success, detail)));
+        TaskRunner.Done done =
+                (task, success, detail) ->
+                        loop.raise(now -> new Event.TaskEnded(now, task, success, detail));
+        parts = new ModuleParts(setup.home(), setup.config(), journal, scripts, loop, done);
         parts.missedOnlyIf(() -> !addresses.restores());
         generation = GenerationFile.open(setup.home().generationSlots(), setup.directories());
         replication = dataPlane.open(generation::generation);
-        sync =
-                SyncWatch.open(
-                        config.rfs(),
-                        setup.home().userVar().resolve("synctime"),
-                        parts.board(),
-                        journal);
-        var means = new MirrorEffectExecutor.Means(generation, replication, addresses, sync);
-        MirrorState idle = MirrorState.idle(setup.settings(), generation.generation());
-        Duration timeout = Duration.ofNanos(setup.settings().timeoutNanos());
-        Witnesses witnesses = Witnesses.of(config.checkers(), timeout);
-        edge = new MirrorEffectExecutor(idle, parts, means, witnesses, loop, setup, reboot);
+        edge =
+                new MirrorEffectExecutor(
+                        setup, parts, loop, generation, replication, addresses, reboot);
         links = new MirrorLinks(setup, parts, loop, edge, replication);
-        cluster = new ClusterMove(this, links, setup.identity().cluster());
-        differences = new DifferenceLog(parts::tellDifference);
+        cluster = new ClusterMove(parts, links, setup.identity().cluster());
+        differences = new DifferenceLog(journal);
         requests = new MirrorRequests(edge, replication, parts, loop);
     }
 
     @Override
-    public void start(Start start) throws IOException {
+    public void start(ModuleStart start) throws IOException {
         if (!generation.warning().isEmpty()) {
             parts.journal().trace("generation: " + generation.warning());
         }
@@ -130,11 +113,6 @@ final class MirrorProcess implements ModuleProcess {
     }
 
     @Override
-    public int awaitEnd(long timeoutMillis) throws InterruptedException {
-        return loop.awaitEnd(timeoutMillis);
-    }
-
-    @Override
     public void close() throws IOException {
         loop.stop(FORCED);
         parts.stop();
@@ -147,23 +125,18 @@ final class MirrorProcess implements ModuleProcess {
     // ---- what safeadmin asks
 
     @Override
-    public void post(Runnable action) {
-        loop.post(action);
-    }
-
-    @Override
     public ModuleParts parts() {
         return parts;
     }
 
     @Override
-    public Orders orders() {
-        return edge.orders();
+    public EffectExecutor executor() {
+        return edge;
     }
 
     @Override
     public void seen(ClusterSeen seen) {
-        sync.clusterSeen(seen.others());
+        edge.sync().clusterSeen(seen.others());
         cluster.seen(seen);
         links.seen(seen);
         differences.seen(seen.warnings(), System.nanoTime());
@@ -206,7 +179,7 @@ final class MirrorProcess implements ModuleProcess {
     }
 
     @Override
-    public Links links() throws IOException {
+    public Replication.Move links() throws IOException {
         return links.links(cluster);
     }
 
@@ -217,16 +190,6 @@ final class MirrorProcess implements ModuleProcess {
         if (taken.rfs() != null) {
             replication.tune(taken.rfs());
         }
-    }
-
-    @Override
-    public boolean settled() {
-        return edge.state().tasksDone();
-    }
-
-    @Override
-    public DisplayState shown() {
-        return edge.state().shown();
     }
 
     @Override
@@ -270,10 +233,7 @@ final class MirrorProcess implements ModuleProcess {
             loop.post(
                     () -> {
                         parts.journal().write(Message.PRINT_EVENT.line(why).from("heart"));
-                        var order =
-                                new ModuleCommand(
-                                        Command.stopstart, false, "called by nfsadmin", true, "");
-                        edge.orders().give(order, _ -> {});
+                        edge.submitAutomatic(Command.stopstart, "called by nfsadmin");
                     });
         }
     }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.ha.generation.SyncPolicy;
 import safekit.core.ha.mirror.Event;
 import safekit.core.ha.mirror.TakeoverForecast;
+import safekit.linux.concurrent.Threads;
 import safekit.node.module.Requests.Answer;
 import safekit.node.module.replication.BackupCommand;
 import safekit.node.module.replication.DataAnswer;
@@ -66,7 +67,7 @@ final class MirrorRequests {
                                 "the backup",
                                 () -> Objects.requireNonNull(backup).problems(parts.home().name()));
             }
-            Thread.ofPlatform().daemon().name("backup").start(() -> command.watch(edge::state));
+            Threads.start("backup", () -> command.watch(edge::state));
             parts.problems().refreshSoon();
             return Answer.ok("");
         } catch (IOException refused) {

@@ -3,8 +3,9 @@ package safekit.node.module;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import safekit.api.event.Event;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Interrupts;
 import safekit.node.event.EventBuffer;
 import safekit.node.event.EventLines;
 import safekit.node.event.StoreEvents;
@@ -34,7 +35,7 @@ final class ModuleFeed {
     }
 
     /** Answers a {@code watch} request, until the process ends or the watcher goes. */
-    void watch(List<String> words, Answer answer) {
+    void watch(List<String> words, Answer answer) throws InterruptedException {
         String after = WatchWords.isFromStart(words) ? buffer.firstId() : null;
         Subscription subscription = buffer.subscribe(after, _ -> true);
         addWatchers(1);
@@ -42,15 +43,10 @@ final class ModuleFeed {
             List<Event> events = subscription.next(IDLE);
             while (events != null && !answer.isAbandoned()) {
                 if (!events.isEmpty()) {
-                    answer.line(
-                            events.stream()
-                                    .map(EventLines::print)
-                                    .collect(Collectors.joining("\n")));
+                    answer.line(String.join("\n", events.stream().map(EventLines::print).toList()));
                 }
                 events = subscription.next(IDLE);
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         } finally {
             addWatchers(-1);
         }
@@ -59,14 +55,13 @@ final class ModuleFeed {
     /** Waits until the last events are sent to all watchers, but no longer than the timeout. */
     synchronized void finish(long timeoutMillis) {
         buffer.close();
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-        try {
-            while (watchers > 0 && deadline - System.nanoTime() > 0) {
-                TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Deadline deadline = Deadline.after(Duration.ofMillis(timeoutMillis));
+        Interrupts.run(
+                () -> {
+                    while (watchers > 0 && !deadline.hasPassed()) {
+                        TimeUnit.NANOSECONDS.timedWait(this, deadline.remainingNanos());
+                    }
+                });
     }
 
     private synchronized void addWatchers(int count) {

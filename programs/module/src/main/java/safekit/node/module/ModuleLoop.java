@@ -9,6 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import safekit.linux.clock.BootClock;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Threads;
 import safekit.node.module.report.Journal;
 
 /**
@@ -63,7 +65,7 @@ final class ModuleLoop<E> {
     ModuleLoop(long pulseNanos, String name, Journal journal) {
         this.journal = journal;
         halfPulseNanos = pulseNanos / 2;
-        thread = Thread.ofPlatform().name("module " + name).unstarted(this::run);
+        thread = Threads.unstarted("module " + name, this::run);
     }
 
     /** An event for the machine, in contrast to other actions. */
@@ -114,13 +116,10 @@ final class ModuleLoop<E> {
                     });
             return;
         }
-        try {
-            boolean taken = false;
-            while (!stopped && !taken) {
-                taken = mailbox.offer(action, 100, TimeUnit.MILLISECONDS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        boolean done = false;
+        while (!stopped && !done) {
+            // An interrupted sender gives up.
+            done = Interrupts.orElse(() -> mailbox.offer(action, 100, TimeUnit.MILLISECONDS), true);
         }
     }
 
@@ -149,11 +148,12 @@ final class ModuleLoop<E> {
         turnAt = BootClock.nanos();
         try {
             begin();
-            while (!stopped) {
-                turn();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            Interrupts.run(
+                    () -> {
+                        while (!stopped) {
+                            turn();
+                        }
+                    });
         } finally {
             stopped = true;
         }

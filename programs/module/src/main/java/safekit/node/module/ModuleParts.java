@@ -1,6 +1,7 @@
 package safekit.node.module;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -12,21 +13,25 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.config.module.service.BootSetting;
 import safekit.core.config.module.service.Mode;
+import safekit.core.diagnostics.message.LogLine;
 import safekit.core.diagnostics.message.Message;
 import safekit.core.diagnostics.problem.Text;
 import safekit.core.ha.checker.Windows;
 import safekit.core.ha.failover.Resources;
-import safekit.core.ha.failover.Verdict;
 import safekit.core.ha.maintenance.Directive;
 import safekit.core.ha.maintenance.Observation;
 import safekit.core.ha.maxloop.LoopGate;
 import safekit.core.ha.script.Action;
 import safekit.core.ha.script.ScriptTable;
+import safekit.linux.process.Script;
 import safekit.node.home.ModuleHome;
 import safekit.node.module.check.Checkers;
+import safekit.node.module.check.Programs;
 import safekit.node.module.report.Journal;
 import safekit.node.module.report.ResourceBoard;
+import safekit.node.order.ModuleStart;
 import safekit.node.problem.ProblemBoard;
+import safekit.node.script.OrphanedScript;
 import safekit.node.script.Scripts;
 import safekit.node.setup.ModuleKey;
 import safekit.node.store.KeptLoopCounter;
@@ -95,17 +100,16 @@ final class ModuleParts {
                         new CheckerPrograms(home, scripts, journal),
                         new FromCheckers(),
                         loop::post);
-        processes =
-                new MonitoredProcesses(home, config, problems, scripts, journal, board, loop::post);
-        windows = new ScriptWindows(this::show, new VirtualHostMarks(home, config), application);
-        tasks = new TaskRunner(scripts, done, this::updateEnded);
+        processes = new MonitoredProcesses(this, config);
+        windows = new ScriptWindows(this::show, home, config, application);
+        tasks = new TaskRunner(scripts, journal, done);
     }
 
     /**
      * Prunes old userlogs, sets the first resources and shows the start order to the loop counter.
      * Called before the thread that decides starts.
      */
-    void start(ModuleProcess.Start start) throws IOException {
+    void start(ModuleStart start) throws IOException {
         problems.addSource("the module log", () -> journal.problems(home.name()));
         problems.addSource("the resource history", () -> store.problems(home.name()));
         problems.addSource("the start scripts", scripts::problems);
@@ -152,9 +156,13 @@ final class ModuleParts {
         return home;
     }
 
-    /** Writes to the log what differs between the nodes and should not. */
-    void tellDifference(String text) {
-        journal().write(Message.PRINT_EVENT.line(text).from("heart"), 0);
+    /** Runs the action in the event loop, after everything that was posted before. */
+    void post(Runnable action) {
+        loop.post(action);
+    }
+
+    ModuleLoop<?> loop() {
+        return loop;
     }
 
     /** The problems of this process that {@code safekit status} shows. */
@@ -234,13 +242,6 @@ final class ModuleParts {
         return maintenance.observe(state, values);
     }
 
-    /** Tells that this failover rule acts. Its cause is the last change of one of its resources. */
-    void because(Verdict.Act rule, List<String> resources) {
-        failures.ruleActs(resources);
-        journal.follows(board.causeOf(resources));
-        journal.ruleHolds(rule.label(), rule.action().name(), rule.reason());
-    }
-
     private boolean isOn(String name) {
         return !board.value("usersetting." + name).equals("off");
     }
@@ -275,11 +276,6 @@ final class ModuleParts {
     void updateSoon() {
         updateDue = true;
         loop.turnSoon();
-    }
-
-    private void updateEnded() {
-        String what = "the script update was ended: a transition waited for it";
-        journal.ofTask(Message.PRINT_EVENT.line(what).from("heart"));
     }
 
     /**
@@ -332,6 +328,35 @@ final class ModuleParts {
         @Override
         public void remove(String resource) {
             board.remove(resource);
+        }
+    }
+
+    /** Runs the programs of custom checkers like the scripts of their module. */
+    private record CheckerPrograms(ModuleHome home, Scripts scripts, Journal journal)
+            implements Programs {
+        @Override
+        public Script script(Checker.Custom checker) {
+            return scripts.program(checker);
+        }
+
+        @Override
+        public void leads(String resource, long leader) {
+            OrphanedScript note = OrphanedScript.ofProgram(home, resource);
+            if (leader == 0) {
+                note.forget();
+            } else {
+                note.note(leader);
+            }
+        }
+
+        @Override
+        public Path authorities() {
+            return home.home().authorities();
+        }
+
+        @Override
+        public void log(LogLine line) {
+            journal.write(line, 0);
         }
     }
 }

@@ -3,11 +3,11 @@ package safekit.node.module;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
-import safekit.core.base.DisplayState;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.diagnostics.status.Condition;
-import safekit.core.ha.mirror.ModuleCommand;
 import safekit.node.module.Requests.Answer;
+import safekit.node.module.replication.Replication;
+import safekit.node.order.ModuleStart;
 
 /**
  * A running module: a {@link MirrorProcess} or a {@link LightProcess}. {@link Main} has one of
@@ -26,47 +26,25 @@ interface ModuleProcess {
      */
     int HELD = 3;
 
-    /**
-     * What a process must know when it starts.
-     *
-     * @param incarnation greater than all before of this module on this node; its lower 16 bits are
-     *     0
-     * @param receiver whether the last process died as PRIM while its peer could take over
-     * @param reservedNanos for so long safeadmin has promised the peer that this node decides
-     *     nothing
-     * @param failover whether automatic failover is on
-     * @param order the command that starts the module
-     */
-    record Start(
-            long incarnation,
-            boolean receiver,
-            long reservedNanos,
-            boolean failover,
-            ModuleCommand order) {}
-
     /** Starts the module. Soon afterwards its first lines are in the log. */
-    void start(Start start) throws IOException;
+    void start(ModuleStart start) throws IOException;
 
     /**
      * Waits for the end of the module. Returns {@link #ENDED} or {@link #FORCED}, or -1 while it
      * still runs.
      */
-    int awaitEnd(long timeoutMillis) throws InterruptedException;
+    default int awaitEnd(long timeoutMillis) throws InterruptedException {
+        return parts().loop().awaitEnd(timeoutMillis);
+    }
 
     /** Closes everything. A module that still runs ends as if its process died. */
     void close() throws IOException;
 
-    /**
-     * Runs the action on the thread that decides. All methods below belong to that thread, unless
-     * they say otherwise.
-     */
-    void post(Runnable action);
-
     /** The parts that modules of all kinds have. */
     ModuleParts parts();
 
-    /** Takes orders for the module. */
-    Orders orders();
+    /** This and all methods below are confined to the event loop, unless they say otherwise. */
+    EffectExecutor executor();
 
     /** Takes what safeadmin knows of the cluster. */
     void seen(ClusterSeen cluster);
@@ -79,7 +57,7 @@ interface ModuleProcess {
 
     /** What {@code safekit status} shows about the module on all nodes. */
     default Condition condition() {
-        return Condition.running(shown(), Condition.Copy.NONE, -1, "");
+        return Condition.running(executor().shown(), Condition.Copy.NONE, -1, "");
     }
 
     /** Brings the module to another cluster. */
@@ -89,48 +67,20 @@ interface ModuleProcess {
     default void assigned(String name, String value) {}
 
     /**
-     * The change that another configuration makes to the connections with the module's other nodes.
+     * Prepares the change of the connections with the other nodes to the active configuration. Any
+     * thread may call it; name lookups may take seconds. The change itself runs in the event loop,
+     * and fails with the reason if it is not allowed now or an address is unusable.
      */
-    interface Links {
-        /** For a module whose connections do not change. */
-        Links SAME =
-                new Links() {
-                    @Override
-                    public String refusal() {
-                        return "";
-                    }
-
-                    @Override
-                    public void reconfigure() {}
-                };
-
-        /** Why the change is not possible now; empty when it is. */
-        String refusal();
-
-        /** Makes the change. Fails with the reason when an address cannot be used. */
-        void reconfigure() throws IOException;
+    default Replication.Move links() throws IOException {
+        return () -> {};
     }
-
-    /**
-     * Finds out what the active configuration changes in the connections. Any thread may call it;
-     * looking up names may take seconds.
-     */
-    default Links links() throws IOException {
-        return Links.SAME;
-    }
-
-    /** The state that users see. */
-    DisplayState shown();
-
-    /** Whether no transition is under way, with its scripts, mounts and addresses. */
-    boolean settled();
 
     /** Called when {@link ModuleParts#maintenance} has changed. */
     default void maintenanceChanged() {}
 
     /**
-     * Takes over the active configuration while the module is {@link #settled}. Afterwards the
-     * script {@code update} runs.
+     * Takes over the active configuration while the module is settled. Afterwards the script {@code
+     * update} runs.
      */
     void reconfigure(ModuleConfig next);
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Function;
 import safekit.api.catalog.SupportOperations;
 import safekit.core.protocol.local.LocalMessage.Output;
+import safekit.linux.concurrent.Interrupts;
 import safekit.node.local.LocalServer;
 import safekit.node.local.ThreadDumps;
 import safekit.node.order.WatchWords;
@@ -27,7 +28,7 @@ final class ModuleSocket {
                 file,
                 (request, caller) -> {
                     if (WatchWords.isWatch(request.arguments())) {
-                        feed.watch(request.arguments(), caller);
+                        Interrupts.run(() -> feed.watch(request.arguments(), caller));
                         return 0;
                     }
                     if (request.arguments().equals(List.of(SupportOperations.THREADS.name()))) {

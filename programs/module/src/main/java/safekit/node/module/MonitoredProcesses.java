@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.Errd;
@@ -25,12 +24,7 @@ import safekit.linux.process.ScriptRunner;
 import safekit.node.errd.ApplicationCheck;
 import safekit.node.errd.ProcessMonitor;
 import safekit.node.errd.Systemctl;
-import safekit.node.home.ModuleHome;
-import safekit.node.module.report.Journal;
-import safekit.node.module.report.ResourceBoard;
-import safekit.node.problem.ProblemBoard;
 import safekit.node.script.OrphanedScript;
-import safekit.node.script.Scripts;
 
 /**
  * Decides what follows when processes or services do not run as {@code <errd>} says
@@ -39,11 +33,7 @@ import safekit.node.script.Scripts;
 final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable {
     private final ProcessMonitor monitor;
     private final ApplicationCheck check;
-    private final ModuleHome home;
-    private final Scripts scripts;
-    private final Journal journal;
-    private final ResourceBoard board;
-    private final Executor deciding;
+    private final ModuleParts parts;
     private final Set<String> handlers = new HashSet<>();
     private final Queue<Due> due = new ArrayDeque<>();
     private ActiveClasses classes = ActiveClasses.NONE;
@@ -56,21 +46,12 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
     private record Due(ModuleCommand order, long cause) {}
 
     /** Monitors nothing before a class is active. */
-    MonitoredProcesses(
-            ModuleHome home,
-            ModuleConfig config,
-            ProblemBoard problems,
-            Scripts scripts,
-            Journal journal,
-            ResourceBoard board,
-            Executor deciding) {
-        this.home = home;
-        this.scripts = scripts;
-        this.journal = journal;
-        this.board = board;
-        this.deciding = deciding;
-        monitor = new ProcessMonitor(errd(config), this, deciding);
-        check = new ApplicationCheck(home.name(), config, problems, Systemctl.SYSTEM);
+    MonitoredProcesses(ModuleParts parts, ModuleConfig config) {
+        this.parts = parts;
+        monitor = new ProcessMonitor(errd(config), this, parts::post);
+        check =
+                new ApplicationCheck(
+                        parts.home().name(), config, parts.problems(), Systemctl.SYSTEM);
     }
 
     private static Errd errd(ModuleConfig config) {
@@ -161,18 +142,18 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
         if (next == null) {
             return null;
         }
-        journal.follows(next.cause());
+        parts.journal().follows(next.cause());
         return next.order();
     }
 
     @Override
     public void set(String resource, String value) {
-        board.set(resource, value, CalledBy.ERRD);
+        parts.board().set(resource, value, CalledBy.ERRD);
     }
 
     @Override
     public void remove(String resource) {
-        board.remove(resource);
+        parts.board().remove(resource);
     }
 
     @Override
@@ -185,11 +166,13 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
         Message missing =
                 process.service() ? Message.SERVICE_NOT_RUNNING : Message.PROCESS_NOT_RUNNING;
         boolean tooFew = running < process.atLeast() && process.atMost() != 0;
-        journal.write(
-                tooFew
-                        ? missing.line(name)
-                        : Message.PROCESS_RUNS_TOO_OFTEN.line(name, running, process.atMost()));
-        lastMissing = tooFew ? ApplicationProblems.notRunning(home.name(), process) : null;
+        parts.journal()
+                .write(
+                        tooFew
+                                ? missing.line(name)
+                                : Message.PROCESS_RUNS_TOO_OFTEN.line(
+                                        name, running, process.atMost()));
+        lastMissing = tooFew ? ApplicationProblems.notRunning(parts.home().name(), process) : null;
         if (process.hasHandler()) {
             handle(process);
         } else if (!process.action().equals("noaction")) {
@@ -200,22 +183,22 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
     private void order(Command command, List<String> services) {
         String author = "called by " + CalledBy.ERRD;
         var order = new ModuleCommand(command, false, author, true, String.join(", ", services));
-        due.add(new Due(order, journal.cause()));
+        due.add(new Due(order, parts.journal().cause()));
     }
 
     private void handle(MonitoredProcess process) {
-        OrphanedScript noted = OrphanedScript.ofProgram(home, "proc." + process.name());
+        OrphanedScript noted = OrphanedScript.ofProgram(parts.home(), "proc." + process.name());
         String file = process.action();
         String name = file.substring(file.lastIndexOf('/') + 1);
         prune();
         handlers.add(process.name());
         RunningScript _ =
                 ScriptRunner.start(
-                        scripts.program(name, file, List.of()),
+                        parts.scripts().program(name, file, List.of()),
                         noted::note,
                         end -> {
                             noted.forget();
-                            deciding.execute(() -> handled(process, end));
+                            parts.post(() -> handled(process, end));
                         });
     }
 
@@ -225,9 +208,9 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
      */
     private void prune() {
         try {
-            scripts.pruneUserlogs();
+            parts.scripts().pruneUserlogs();
         } catch (IOException unreadable) {
-            journal.trace("old userlogs remain: " + unreadable.getMessage(), 0);
+            parts.journal().trace("old userlogs remain: " + unreadable.getMessage(), 0);
         }
     }
 
@@ -242,14 +225,14 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
         }
         if (!end.equals(new ScriptEnd.Exited(0))) {
             String how = end instanceof ScriptEnd.Exited(int code) ? "" + code : "" + end;
-            journal.write(Message.SCRIPT_FAILED.line(process.action(), how));
+            parts.journal().write(Message.SCRIPT_FAILED.line(process.action(), how));
             order(Command.stopstart, List.of());
         }
     }
 
     @Override
     public void unknown(String why) {
-        journal.write(Message.SERVICES_UNKNOWN.line(why));
+        parts.journal().write(Message.SERVICES_UNKNOWN.line(why));
     }
 
     /** Ends the programs that still repair something. */
@@ -258,9 +241,9 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
         monitor.close();
         for (String name : handlers) {
             try {
-                OrphanedScript.ofProgram(home, "proc." + name).end();
+                OrphanedScript.ofProgram(parts.home(), "proc." + name).end();
             } catch (IOException survives) {
-                journal.trace("the handler of " + name + ": " + survives.getMessage(), 0);
+                parts.journal().trace("the handler of " + name + ": " + survives.getMessage(), 0);
             }
         }
     }

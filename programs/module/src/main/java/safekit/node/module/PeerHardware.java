@@ -5,17 +5,19 @@ import static java.lang.System.Logger.Level.WARNING;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import safekit.core.protocol.wire.ResourcesCodec;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.file.DurableFile;
 import safekit.linux.net.Interfaces;
 import safekit.linux.net.MacAddress;
 import safekit.node.home.ModuleHome;
+import safekit.node.module.report.Throttle;
 
 /**
  * Tells the other node of a mirror the hardware addresses of this node's network cards, and stores
@@ -29,12 +31,12 @@ final class PeerHardware {
     static final String RESOURCE = "hardware.";
 
     private static final System.Logger LOG = System.getLogger(PeerHardware.class.getName());
-    private static final long TELL_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long READ_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** So many addresses fit into the text of one resource. */
     private static final int TOGETHER = 10;
 
+    private final Throttle readThrottle = new Throttle(Duration.ofSeconds(10));
+    private final Throttle sendThrottle = new Throttle(Duration.ofSeconds(1));
     private final Path file;
     private final Consumer<Map<String, String>> sender;
     private final Map<String, String> known = new TreeMap<>();
@@ -44,8 +46,6 @@ final class PeerHardware {
     /** The text that the file should have. */
     private volatile String newest = "";
 
-    private long readAt;
-    private long toldAt;
     private long incarnation;
 
     PeerHardware(ModuleHome home, Consumer<Map<String, String>> sender) {
@@ -54,15 +54,13 @@ final class PeerHardware {
     }
 
     /** Tells the peer this node's hardware addresses once a second. */
-    void tell(long nowNanos) {
-        if (!reads && (readAt == 0 || nowNanos - readAt >= READ_NANOS)) {
-            readAt = nowNanos;
+    void tell() {
+        if (!reads && readThrottle.tryAcquire()) {
             reads = true;
             // On a thread of its own: this waits while somebody changes an interface.
-            Thread.ofPlatform().daemon().name("own hardware").start(this::read);
+            Threads.start("own hardware", this::read);
         }
-        if (!own.isEmpty() && nowNanos - toldAt >= TELL_NANOS) {
-            toldAt = nowNanos;
+        if (!own.isEmpty() && sendThrottle.tryAcquire()) {
             sender.accept(own);
         }
     }
@@ -114,7 +112,7 @@ final class PeerHardware {
         known.putAll(told);
         if (!known.equals(before)) {
             newest = String.join(" ", known.values()) + "\n";
-            Thread.ofPlatform().daemon().name("peer's hardware").start(this::keep);
+            Threads.start("peer's hardware", this::keep);
         }
     }
 

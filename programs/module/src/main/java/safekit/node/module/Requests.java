@@ -8,9 +8,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.config.module.ModuleConfig;
-import safekit.core.diagnostics.message.LogLine;
 import safekit.core.diagnostics.message.Message;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCodec;
@@ -19,6 +19,8 @@ import safekit.core.ha.failover.Resources;
 import safekit.core.ha.maintenance.Directive;
 import safekit.core.ha.mirror.ModuleCommand;
 import safekit.core.protocol.local.Refusal;
+import safekit.linux.concurrent.Interrupts;
+import safekit.node.module.replication.Replication;
 import safekit.node.module.report.ResourceBoard;
 import safekit.node.order.ModuleCommandCodec;
 import safekit.node.setup.ActiveConfig;
@@ -72,16 +74,17 @@ final class Requests {
 
     private Answer decided(Consumer<CompletableFuture<Answer>> action) {
         var answer = new CompletableFuture<Answer>();
-        module.post(() -> action.accept(answer));
+        parts.post(() -> action.accept(answer));
+        return Interrupts.orElse(() -> await(answer), Answer.error("the module ends"));
+    }
+
+    private static Answer await(CompletableFuture<Answer> answer) throws InterruptedException {
         try {
             return answer.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             return Answer.error("the module does not answer");
         } catch (ExecutionException e) {
             return Answer.error(String.valueOf(e.getCause()));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Answer.error("the module ends");
         }
     }
 
@@ -143,7 +146,7 @@ final class Requests {
 
     private void order(List<String> words, CompletableFuture<Answer> answer) {
         ModuleCommand order = ModuleCommandCodec.read(words);
-        module.orders().give(order, error -> answer.complete(Answer.of(error)));
+        module.executor().give(order, error -> answer.complete(Answer.of(error)));
     }
 
     /** The answer to a question for the value of a resource. */
@@ -177,8 +180,7 @@ final class Requests {
     }
 
     private Answer print(Message message, String text) {
-        LogLine line = message.line(text);
-        parts.journal().write(line);
+        parts.journal().write(message.line(text));
         return Answer.ok("");
     }
 
@@ -189,25 +191,22 @@ final class Requests {
     private Answer config() {
         try {
             ModuleConfig next = ActiveConfig.complete(parts.home());
-            ModuleProcess.Links links = module.links();
+            Replication.Move links = module.links();
             return decided(answer -> answer.complete(applyConfiguration(next, links)));
         } catch (IOException unusable) {
             return Answer.error(String.valueOf(unusable.getMessage()));
         }
     }
 
-    private Answer applyConfiguration(ModuleConfig next, ModuleProcess.Links links) {
-        boolean now = module.shown().state() != ModuleState.STOP && module.settled();
-        String refusal =
-                now
-                        ? links.refusal()
-                        : "the module is %s and runs scripts: try again when they are over"
-                                .formatted(module.shown());
-        if (!refusal.isEmpty()) {
-            return Answer.error(refusal);
+    private Answer applyConfiguration(ModuleConfig next, Replication.Move links) {
+        DisplayState shown = module.executor().shown();
+        if (shown.state() == ModuleState.STOP || !module.executor().settled()) {
+            return Answer.error(
+                    "the module is %s and runs scripts: try again when they are over"
+                            .formatted(shown));
         }
         try {
-            links.reconfigure();
+            links.make();
             module.reconfigure(next);
             return Answer.ok("");
         } catch (IOException unusable) {
@@ -231,7 +230,7 @@ final class Requests {
         if (parts.apply(Directive.parse(directive))) {
             module.maintenanceChanged();
         }
-        return Answer.ok(parts.observe(module.shown()).print() + "\n");
+        return Answer.ok(parts.observe(module.executor().shown()).print() + "\n");
     }
 
     private Answer processes(List<String> words) {

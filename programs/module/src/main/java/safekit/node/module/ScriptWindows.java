@@ -1,7 +1,15 @@
 package safekit.node.module;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.application.VirtualHost;
 import safekit.core.ha.checker.Windows;
+import safekit.linux.file.SpaceReserve;
+import safekit.node.home.ModuleHome;
 
 /**
  * Opens and closes the windows of checkers and monitored processes when the scripts of transitions
@@ -9,8 +17,11 @@ import safekit.core.ha.checker.Windows;
  * use it.
  */
 final class ScriptWindows {
+    private static final System.Logger LOG = System.getLogger(ScriptWindows.class.getName());
+
     private final Consumer<Windows> shown;
-    private final VirtualHostMarks virtualHosts;
+    private final ModuleHome home;
+    private final List<String> virtualHostClasses;
     private final String startScript;
     private Windows windows = Windows.CLOSED;
     private String running = "";
@@ -20,10 +31,19 @@ final class ScriptWindows {
      * @param shown is told the windows at each change, and more often
      * @param application the class that is active while the application runs
      */
-    ScriptWindows(Consumer<Windows> shown, VirtualHostMarks virtualHosts, String application) {
-        this.virtualHosts = virtualHosts;
+    ScriptWindows(Consumer<Windows> shown, ModuleHome home, ModuleConfig config, String application)
+            throws IOException {
+        this.home = home;
         this.shown = shown;
         startScript = "start_" + application;
+        VirtualHost virtual = config.vhost();
+        virtualHostClasses =
+                virtual == null
+                        ? List.of()
+                        : virtual.names().stream().map(name -> name.when().word()).toList();
+        for (String each : virtualHostClasses) {
+            Files.deleteIfExists(home.virtualHostShown(each)); // Left by a crashed process.
+        }
     }
 
     /**
@@ -33,7 +53,7 @@ final class ScriptWindows {
      */
     void begins(String script) {
         running = script;
-        virtualHosts.begins(script);
+        markVirtualHosts(script);
         windows = windows.before(script);
         if (script.equals(startScript)) {
             startEpoch = Math.max(startEpoch + 1, System.currentTimeMillis());
@@ -64,5 +84,26 @@ final class ScriptWindows {
     /** A number that changes with each start or restart of the application; 0 before the first. */
     long startEpoch() {
         return startEpoch;
+    }
+
+    /**
+     * An application sees its name of {@code <vhost>} while a marker file exists: from the
+     * beginning of {@code start_<class>} to that of {@code stop_<class>}
+     * (docs/manual/addresses.md). If the file cannot be written, the script still runs, and the
+     * application sees the real name.
+     */
+    private void markVirtualHosts(String script) {
+        try {
+            for (String each : virtualHostClasses) {
+                Path marker = home.virtualHostShown(each);
+                if (script.equals("start_" + each) && Files.notExists(marker)) {
+                    SpaceReserve.write(marker, () -> Files.createFile(marker));
+                } else if (script.equals("stop_" + each)) {
+                    Files.deleteIfExists(marker);
+                }
+            }
+        } catch (IOException failed) {
+            LOG.log(System.Logger.Level.ERROR, "virtual host names: {0}", failed);
+        }
     }
 }

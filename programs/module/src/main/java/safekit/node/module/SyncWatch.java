@@ -1,7 +1,6 @@
 package safekit.node.module;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -47,22 +46,16 @@ final class SyncWatch {
     private long minute = -1;
     private boolean wasSynced;
 
-    private SyncWatch(@Nullable Rfs rfs, KeptValues kept, ResourceBoard board, Journal journal) {
-        this.kept = kept;
-        this.board = board;
-        this.journal = journal;
+    SyncWatch(@Nullable Rfs rfs, ModuleParts parts) throws IOException {
+        kept = KeptValues.open(parts.home().userVar().resolve("synctime"));
+        board = parts.board();
+        journal = parts.journal();
         boolean active = rfs != null && rfs.resync().syncDeltaActive();
         deltaMillis = rfs != null && active ? rfs.resync().syncDelta().toMillis() : 0;
         String line = rfs == null ? "" : rfs.resync().syncAt();
         schedule = line.isEmpty() ? null : CronSchedule.parse(line);
         lastSync = kept.number(LAST, 0);
         keptSync = lastSync;
-    }
-
-    /** Makes the watch, with the date of the last synchronization that the file holds. */
-    static SyncWatch open(@Nullable Rfs rfs, Path file, ResourceBoard board, Journal journal)
-            throws IOException {
-        return new SyncWatch(rfs, KeptValues.open(file), board, journal);
     }
 
     /** Whether the configuration has {@code syncdelta}, so that old data may not serve alone. */

@@ -1,11 +1,14 @@
 package safekit.node.module;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import safekit.core.base.Check;
+import safekit.core.diagnostics.message.Message;
 import safekit.core.ha.script.ScriptCall;
+import safekit.linux.concurrent.Poll;
+import safekit.linux.concurrent.Threads;
+import safekit.node.module.report.Journal;
 import safekit.node.script.Scripts;
 
 /**
@@ -14,11 +17,11 @@ import safekit.node.script.Scripts;
  */
 final class TaskRunner {
     /** A script between transitions may go on for so long when a transition waits for it. */
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final Duration GRACE = Duration.ofSeconds(5);
 
     private final Scripts scripts;
     private final Done done;
-    private final Runnable tooLong;
+    private final Journal journal;
     private final LinkedBlockingQueue<Runnable> queue = new LinkedBlockingQueue<>(4);
     private final Thread thread;
 
@@ -41,15 +44,11 @@ final class TaskRunner {
         void ended(long task, boolean success, String detail);
     }
 
-    /**
-     * @param tooLong is called when a script between transitions is killed because a transition
-     *     waits for it
-     */
-    TaskRunner(Scripts scripts, Done done, Runnable tooLong) {
+    TaskRunner(Scripts scripts, Journal journal, Done done) {
         this.scripts = scripts;
         this.done = done;
-        this.tooLong = tooLong;
-        thread = Thread.ofPlatform().daemon().name("tasks").start(this::work);
+        this.journal = journal;
+        thread = Threads.start("tasks", this::work);
     }
 
     /**
@@ -68,19 +67,18 @@ final class TaskRunner {
     }
 
     private void endSoon(long script) {
-        Thread.ofPlatform()
-                .name("end of a script")
-                .daemon()
-                .start(
-                        () -> {
-                            LockSupport.parkNanos(PATIENCE_NANOS);
-                            synchronized (this) {
-                                if (between && script == scriptsBetween) {
-                                    tooLong.run();
-                                    scripts.kill();
-                                }
-                            }
-                        });
+        Threads.start("end of a script", () -> killAfterGrace(script));
+    }
+
+    private void killAfterGrace(long script) {
+        Poll.pause(GRACE);
+        synchronized (this) {
+            if (between && script == scriptsBetween) {
+                String what = "the script update was ended: a transition waited for it";
+                journal.ofTask(Message.PRINT_EVENT.line(what).from("heart"));
+                scripts.kill();
+            }
+        }
     }
 
     /** Whether no script runs or waits between transitions. So a takeover waits for one at most. */
@@ -97,13 +95,9 @@ final class TaskRunner {
         thread.interrupt();
     }
 
-    private void work() {
-        try {
-            while (true) {
-                queue.take().run();
-            }
-        } catch (InterruptedException ended) {
-            Thread.currentThread().interrupt();
+    private void work() throws InterruptedException {
+        while (true) {
+            queue.take().run();
         }
     }
 

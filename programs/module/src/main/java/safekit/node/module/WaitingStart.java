@@ -11,10 +11,11 @@ import safekit.core.base.Substate;
 import safekit.core.diagnostics.message.Message;
 import safekit.core.ha.maintenance.Observation;
 import safekit.core.ha.mirror.Command;
-import safekit.node.home.ModuleHome;
 import safekit.node.module.report.Journal;
 import safekit.node.module.report.ResourceBoard;
 import safekit.node.order.ModuleCommandCodec;
+import safekit.node.order.ModuleStart;
+import safekit.node.setup.ActiveCluster;
 import safekit.node.setup.StartDeferredException;
 import safekit.node.store.ResourceStore;
 
@@ -47,22 +48,15 @@ final class WaitingStart {
         ModuleProcess begin() throws IOException;
     }
 
-    /** Finds out whether the module can begin now. */
-    @FunctionalInterface
-    interface Check {
-        /** Fails with {@link StartDeferredException} while the module cannot begin. */
-        void pass() throws IOException;
-    }
-
     /** Begins the module as soon as it can. Returns null when it was stopped before. */
     static @Nullable ModuleProcess await(
-            ModuleHome home, Journal journal, ModuleFeed feed, Check check, Beginning beginning)
+            ModuleStart start, Journal journal, ModuleFeed feed, Beginning beginning)
             throws IOException, InterruptedException {
         while (true) {
             try {
                 return beginning.begin();
             } catch (StartDeferredException obstacle) {
-                if (!passes(home, journal, feed, check, obstacle)) {
+                if (!passes(start, journal, feed, obstacle)) {
                     return null;
                 }
             }
@@ -71,19 +65,15 @@ final class WaitingStart {
 
     /** Waits until the module can begin. Returns false when it was stopped. */
     private static boolean passes(
-            ModuleHome home,
-            Journal journal,
-            ModuleFeed feed,
-            Check check,
-            StartDeferredException obstacle)
+            ModuleStart start, Journal journal, ModuleFeed feed, StartDeferredException obstacle)
             throws IOException, InterruptedException {
-        try (var store = new ResourceStore(home.resources())) {
+        try (var store = new ResourceStore(start.module().resources())) {
             store.clear();
             var waiting = new WaitingStart(journal, store);
             waiting.shows(WAIT);
             waiting.tell(obstacle);
-            try (var _ = ModuleSocket.open(home.socket(), feed, waiting::answer)) {
-                boolean passes = waiting.passes(check);
+            try (var _ = ModuleSocket.open(start.module().socket(), feed, waiting::answer)) {
+                boolean passes = waiting.passes(start);
                 if (!passes) {
                     waiting.shows(STOP);
                 }
@@ -92,10 +82,10 @@ final class WaitingStart {
         }
     }
 
-    private boolean passes(Check check) throws InterruptedException {
+    private boolean passes(ModuleStart start) throws InterruptedException {
         while (!stopped.await(AGAIN_MILLIS, TimeUnit.MILLISECONDS)) {
             try {
-                check.pass();
+                ActiveCluster.check(start.module(), start.moduleId(), start.nodeName());
                 return true;
             } catch (StartDeferredException obstacle) {
                 tell(obstacle);

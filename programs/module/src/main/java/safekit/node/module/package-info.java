@@ -14,8 +14,8 @@
  *       what safeadmin says of it
  *   <li>{@code ModuleLoop}: mailbox and thread of decisions
  *   <li>{@code MirrorEffectExecutor}, {@code LightEffectExecutor}: the state machine, and what
- *       executes its effects; {@code TaskRunner}: the steps of a transition; {@code Orders}:
- *       commands on their way to it
+ *       executes its effects; {@code TaskRunner}: the steps of a transition; {@code
+ *       EffectExecutor}: the path of commands and failover rules to the state machine
  *   <li>{@code ScriptWindows}: when checkers and process monitoring are active ({@code
  *       safekit.node.module.check}, {@code safekit.node.errd})
  *   <li>{@code ModuleSocket}, {@code Requests}, {@code MirrorRequests}: what safeadmin asks; {@code

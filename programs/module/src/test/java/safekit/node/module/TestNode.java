@@ -10,6 +10,7 @@ import safekit.node.fixture.Deadline;
 import safekit.node.fixture.TestHome;
 import safekit.node.module.replication.Replication;
 import safekit.node.module.report.Journal;
+import safekit.node.order.ModuleStart;
 import safekit.node.script.OrphanedScript;
 import safekit.node.script.Scripts;
 import safekit.node.setup.ModuleSetup;
@@ -56,7 +57,9 @@ final class TestNode implements AutoCloseable {
     }
 
     void start(long number, ModuleCommand order) throws IOException {
-        process.start(new ModuleProcess.Start(number << 16, false, 0, true, order));
+        process.start(
+                new ModuleStart(
+                        home.module, 1, setup.nodeName(), number << 16, false, 0, true, order));
     }
 
     Requests.Answer ask(String... words) {

@@ -1,9 +1,13 @@
 package safekit.node.module;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
+import safekit.core.diagnostics.problem.Problem;
 import safekit.core.ha.generation.GenerationRecord;
 import safekit.core.ha.mirror.Control;
 import safekit.core.ha.mirror.Effect;
@@ -11,8 +15,11 @@ import safekit.core.ha.mirror.Event;
 import safekit.node.module.replication.DataAnswer;
 import safekit.node.module.replication.DataQuestion;
 import safekit.node.module.replication.Replication;
+import safekit.node.setup.ModuleSetup;
+import safekit.replication.DiskProbe;
 import safekit.replication.settings.CopyProgress;
 import safekit.replication.settings.Figures;
+import safekit.replication.settings.FrozenFiles;
 
 /** One of two replications without data that are connected inside one JVM. */
 final class Twins implements Replication {
@@ -130,5 +137,30 @@ final class Twins implements Replication {
     public void close() {
         disconnect();
         events = null;
+    }
+
+    @Override
+    public Move to(ModuleSetup next) {
+        return () -> {};
+    }
+
+    @Override
+    public Optional<DiskProbe> probe() {
+        return Optional.empty();
+    }
+
+    @Override
+    public FrozenFiles freeze(Path spoolDirectory, long spoolBytes) throws IOException {
+        throw new IOException("the module replicates no directory");
+    }
+
+    @Override
+    public List<Path> directories() {
+        return List.of();
+    }
+
+    @Override
+    public List<Problem> checkMounts() {
+        return List.of();
     }
 }

@@ -1,15 +1,25 @@
 package safekit.node.module.arbiter;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import safekit.core.ha.protection.LockAnswer;
 import safekit.core.ha.protection.LockRequest;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Threads;
+import safekit.node.bucket.Bucket;
 
 /**
  * Sends a mirror's requests to its arbiter, on all lans at once, so that a dead lan delays no
@@ -30,7 +40,7 @@ public final class ArbiterClient implements AutoCloseable {
     private final Set<String> reported = new HashSet<>();
 
     private long failingSince;
-    private boolean closed;
+    private final CountDownLatch closed = new CountDownLatch(1);
 
     /**
      * Neither callback may block, and neither is called after {@link #close}.
@@ -46,15 +56,8 @@ public final class ArbiterClient implements AutoCloseable {
         this.timeout = timeout;
         this.answers = answers;
         this.unreachable = unreachable;
-        for (Transport transport : transports) {
-            paths.add(
-                    new ArbiterPath(
-                            transport,
-                            attempt(timeout).dividedBy(2),
-                            this::answered,
-                            this::failed));
-        }
-        paths.forEach(ArbiterPath::start);
+        transports.forEach(transport -> paths.add(new ArbiterPath(transport)));
+        paths.forEach(path -> path.thread.start());
     }
 
     /** The timeout for connecting to a node, for the handshake, and for each answer. */
@@ -71,7 +74,7 @@ public final class ArbiterClient implements AutoCloseable {
     private synchronized void answered(LockAnswer answer) {
         failures.clear();
         reported.clear();
-        if (!closed) {
+        if (isOpen()) {
             answers.accept(answer);
         }
     }
@@ -83,7 +86,7 @@ public final class ArbiterClient implements AutoCloseable {
         }
         failures.put(path, why);
         boolean lasts = now - failingSince >= timeout.toNanos();
-        if (!closed
+        if (isOpen()
                 && lasts
                 && failures.size() == paths.size()
                 && reported.addAll(failures.values())) {
@@ -94,7 +97,66 @@ public final class ArbiterClient implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        closed = true;
-        paths.forEach(ArbiterPath::close);
+        closed.countDown();
+        paths.forEach(path -> LockSupport.unpark(path.thread));
+    }
+
+    private boolean isOpen() {
+        return closed.getCount() > 0;
+    }
+
+    static String describe(IOException e) {
+        return Objects.requireNonNullElse(e.getMessage(), e.toString());
+    }
+
+    /** A thread that sends the newest request over one transport until it is answered. */
+    private final class ArbiterPath {
+        private final Transport transport;
+        private final Thread thread = Threads.unstarted("arbiter", this::run);
+
+        /** The newest request, until it is answered. */
+        private final AtomicReference<@Nullable LockRequest> pending = new AtomicReference<>();
+
+        ArbiterPath(Transport transport) {
+            this.transport = transport;
+        }
+
+        void send(LockRequest request) {
+            pending.set(request);
+            LockSupport.unpark(thread);
+        }
+
+        private void run() throws InterruptedException {
+            try (transport) {
+                for (LockRequest request = next(); request != null; request = next()) {
+                    exchange(request);
+                }
+            } catch (IOException closing) {
+                failed(this, describe(closing));
+            }
+        }
+
+        private void exchange(LockRequest request) throws InterruptedException {
+            Deadline retry = Deadline.after(attempt(timeout).dividedBy(2));
+            try {
+                LockAnswer answer = transport.exchange(request);
+                pending.compareAndSet(request, null);
+                answered(answer);
+            } catch (IOException e) {
+                failed(this, describe(e));
+                if (e instanceof Bucket.Throttled) {
+                    retry = Deadline.after(Bucket.Throttled.PAUSE);
+                }
+                boolean _ = closed.await(retry.remainingNanos(), TimeUnit.NANOSECONDS);
+            }
+        }
+
+        /** Waits for a request; null when the path is closed. */
+        private @Nullable LockRequest next() {
+            while (isOpen() && pending.get() == null) {
+                LockSupport.park();
+            }
+            return isOpen() ? pending.get() : null;
+        }
     }
 }

@@ -52,7 +52,7 @@ public final class NodeTransport implements Transport {
             return ask(connection, message(request));
         } catch (IOException e) {
             close();
-            throw new IOException(where + ArbiterPath.describe(e), e);
+            throw new IOException(where + ArbiterClient.describe(e), e);
         } catch (Refused refused) {
             throw new IOException(
                     refused.reason() == Reason.WRONG_KEY

@@ -103,16 +103,16 @@ public final class Checkers implements AutoCloseable {
     }
 
     private void end(Checker checker) {
-        Entry entry =
-                entries.stream()
-                        .filter(each -> each.checker.equals(checker))
-                        .findFirst()
-                        .orElseThrow();
+        Entry entry = entriesOf(checker).getFirst();
         entries.remove(entry);
         entry.task.end();
         if (checker instanceof Checker.Custom) {
             ended.put(checker.resource(), entry.task);
         }
+    }
+
+    private List<Entry> entriesOf(Checker checker) {
+        return entries.stream().filter(each -> each.checker.equals(checker)).toList();
     }
 
     private boolean isOwned(String resource) {
@@ -189,8 +189,8 @@ public final class Checkers implements AutoCloseable {
      * is over.
      */
     private void came(Checker checker, long window, Probe.Answer answer) {
-        for (Entry entry : entries) {
-            if (entry.checker.equals(checker) && entry.window == window) {
+        for (Entry entry : entriesOf(checker)) {
+            if (entry.window == window) {
                 if (!answer.good()) {
                     results.downBecause(checker.resource(), answer.reason());
                 }

@@ -4,6 +4,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.diagnostics.message.Message;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.process.RunningScript;
 import safekit.linux.process.ScriptEnd;
 import safekit.linux.process.ScriptRunner;
@@ -49,7 +51,7 @@ final class CustomProgram implements CheckerTask {
     public synchronized void window(long number) {
         window = number;
         if (number != 0 && thread == null && !closed) {
-            thread = Thread.ofPlatform().daemon().name(checker.resource()).start(this::run);
+            thread = Threads.start(checker.resource(), this::run);
         }
         notifyAll();
     }
@@ -72,26 +74,18 @@ final class CustomProgram implements CheckerTask {
         synchronized (this) {
             last = thread;
         }
-        try {
-            if (last != null) {
-                last.join(TO_DIE_MILLIS);
-            }
-        } catch (InterruptedException ended) {
-            Thread.currentThread().interrupt();
+        if (last != null) {
+            Interrupts.run(() -> last.join(TO_DIE_MILLIS));
         }
     }
 
-    private void run() {
+    private void run() throws InterruptedException {
         if (before != null) {
             before.close();
             before = null;
         }
-        try {
-            for (long in = awaitAnother(0); in != 0; in = awaitAnother(in)) {
-                runIn(in);
-            }
-        } catch (InterruptedException ended) {
-            Thread.currentThread().interrupt();
+        for (long in = awaitAnother(0); in != 0; in = awaitAnother(in)) {
+            runIn(in);
         }
     }
 

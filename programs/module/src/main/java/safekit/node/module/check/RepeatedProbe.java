@@ -1,7 +1,10 @@
 package safekit.node.module.check;
 
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Threads;
 import safekit.node.probe.Probe;
 
 /**
@@ -12,12 +15,12 @@ final class RepeatedProbe implements CheckerTask {
     private static final Duration SHORTEST = Duration.ofMillis(100);
 
     private final String name;
-    private final long intervalNanos;
+    private final Duration interval;
     private final Probe probe;
     private final Answered answered;
     private @Nullable Thread thread;
     private long window;
-    private long nextAt;
+    private Deadline next = Deadline.never();
     private boolean closed;
 
     /** Is told each answer, with the window in which the question was asked. */
@@ -30,7 +33,7 @@ final class RepeatedProbe implements CheckerTask {
      */
     RepeatedProbe(String name, Duration interval, Probe probe, Answered answered) {
         this.name = name;
-        this.intervalNanos = Math.max(interval.toNanos(), SHORTEST.toNanos());
+        this.interval = interval.compareTo(SHORTEST) < 0 ? SHORTEST : interval;
         this.probe = probe;
         this.answered = answered;
     }
@@ -38,16 +41,9 @@ final class RepeatedProbe implements CheckerTask {
     @Override
     public synchronized void window(long number) {
         window = number;
-        if (number != 0) {
-            askNow();
-        }
-    }
-
-    /** Asks at once instead of at the end of the interval. */
-    synchronized void askNow() {
-        nextAt = System.nanoTime();
-        if (thread == null && !closed) {
-            thread = Thread.ofPlatform().daemon().name(name).start(this::run);
+        next = Deadline.after(Duration.ZERO);
+        if (number != 0 && thread == null && !closed) {
+            thread = Threads.start(name, this::run);
         }
         notifyAll();
     }
@@ -63,26 +59,21 @@ final class RepeatedProbe implements CheckerTask {
         end();
     }
 
-    private void run() {
-        try {
-            for (long asked = awaitTurn(); asked != 0; asked = awaitTurn()) {
-                answered.came(asked, probe.result());
-            }
-        } catch (InterruptedException ended) {
-            Thread.currentThread().interrupt();
+    private void run() throws InterruptedException {
+        for (long asked = awaitTurn(); asked != 0; asked = awaitTurn()) {
+            answered.came(asked, probe.result());
         }
     }
 
     /** Waits until it is time to ask. Returns the number of the open window; 0 after the end. */
     private synchronized long awaitTurn() throws InterruptedException {
         while (!closed) {
-            long left = nextAt - System.nanoTime();
             if (window == 0) {
                 wait();
-            } else if (left > 0) {
-                wait(Math.ceilDiv(left, 1_000_000L));
+            } else if (!next.hasPassed()) {
+                TimeUnit.NANOSECONDS.timedWait(this, next.remainingNanos());
             } else {
-                nextAt = System.nanoTime() + intervalNanos;
+                next = Deadline.after(interval);
                 return window;
             }
         }

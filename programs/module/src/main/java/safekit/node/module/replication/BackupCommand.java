@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.ha.mirror.MirrorState;
 import safekit.core.ha.mirror.TakeoverForecast;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Poll;
 import safekit.linux.process.ProcessIdentity;
 import safekit.linux.process.Termination;
 import safekit.node.order.BackupWords;
@@ -75,11 +75,11 @@ public final class BackupCommand {
 
     /** Returns when the command has ended. */
     public void watch(Supplier<MirrorState> mirror) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(request.seconds());
+        Deadline deadline = Deadline.after(Duration.ofSeconds(request.seconds()));
         try {
             while (process.isAlive()) {
                 String obstacle =
-                        System.nanoTime() - deadline > 0
+                        deadline.hasPassed()
                                 ? "the command has reached its time limit of %d s (-t)"
                                         .formatted(request.seconds())
                                 : TakeoverForecast.backupObstacle(mirror.get());
@@ -91,7 +91,7 @@ public final class BackupCommand {
                     Termination.withDescendants(process.id(), TIME_TO_TERMINATE);
                     break;
                 }
-                LockSupport.parkNanos(POLL.toNanos());
+                Poll.pause(POLL);
             }
             files.release();
         } catch (IOException e) {

@@ -12,9 +12,16 @@ import safekit.replication.settings.CopyProgress;
 import safekit.replication.settings.Verification;
 
 /**
- * Answers {@link DataQuestion}s with sentences for the user. The replication finds out the facts.
+ * Formats the replication's answers to {@link DataQuestion}s for the user.
+ *
+ * @param directories the path of each replicated directory
+ * @param limit {@code reiallowedbw} in bytes per second; 0 = none
  */
-final class DataAnswers {
+record DataAnswers(
+        Inquiries engine,
+        Supplier<GenerationRecord> generation,
+        IntFunction<Path> directories,
+        long limit) {
     /** Lines in a page, which must fit into one message. */
     private static final int PAGE = 100;
 
@@ -22,27 +29,6 @@ final class DataAnswers {
     private static final long ASSUMED_BYTES_PER_SECOND = 100_000 << 10;
 
     private static final int DIFFER = 2;
-
-    private final Inquiries engine;
-    private final Supplier<GenerationRecord> generation;
-    private final IntFunction<Path> directories;
-    private final long limit;
-
-    /**
-     * @param engine the replication
-     * @param directories path of each replicated directory
-     * @param limit {@code reiallowedbw} in bytes per second; 0 = none
-     */
-    DataAnswers(
-            Inquiries engine,
-            Supplier<GenerationRecord> generation,
-            IntFunction<Path> directories,
-            long limit) {
-        this.engine = engine;
-        this.generation = generation;
-        this.directories = directories;
-        this.limit = limit;
-    }
 
     String begin(DataQuestion question) {
         return switch (question) {

@@ -31,12 +31,8 @@ final class FlowNetwork {
                 return Message.STREAM_FAILS.line(what, name, card.getMTU() - headers, to);
             }
         } catch (IOException gone) {
-            return noInterface(what, local);
+            // The interface has just disappeared.
         }
-        return noInterface(what, local);
-    }
-
-    private static LogLine noInterface(String what, InetAddress local) {
         String text = "%s: no interface has the address %s".formatted(what, local.getHostAddress());
         return Message.PRINT_EVENT.line(text).from("reintegre");
     }

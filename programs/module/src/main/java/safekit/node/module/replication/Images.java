@@ -17,6 +17,7 @@ import safekit.core.diagnostics.message.Message;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.replication.volume.ImageProblems;
 import safekit.core.replication.volume.ImageSync;
+import safekit.linux.concurrent.Deadline;
 import safekit.linux.file.FileStatus;
 import safekit.linux.file.VolumeSpace;
 import safekit.linux.fuse.ChangeSink;
@@ -88,16 +89,15 @@ final class Images {
 
     /** Writes the caches while the application still runs, so that its outage is short. */
     void sync(Rfs.Timeouts timeouts, BooleanSupplier wanted) throws IOException {
-        long start = System.nanoTime();
-        BooleanSupplier keepWaiting =
-                () -> wanted.getAsBoolean() && since(start).compareTo(ImageSync.MAX_DURATION) < 0;
+        Deadline end = Deadline.after(ImageSync.MAX_DURATION);
+        BooleanSupplier keepWaiting = () -> wanted.getAsBoolean() && !end.hasPassed();
         Duration previous = ImageSync.MAX_DURATION;
         while (keepWaiting.getAsBoolean()) {
             long roundStart = System.nanoTime();
             for (MountedImage image : mounted()) {
                 image.sync(ImageSync.maxStall(timeouts), keepWaiting);
             }
-            Duration round = since(roundStart);
+            Duration round = Duration.ofNanos(System.nanoTime() - roundStart);
             if (!ImageSync.isWorthRepeating(previous, round)) {
                 return;
             }
@@ -111,10 +111,10 @@ final class Images {
      * @param dropSecondary lets the local disk finish alone, when {@code locktimeout} has passed
      */
     void unmount(Rfs.Timeouts timeouts, Runnable dropSecondary) {
-        long start = System.nanoTime();
+        Deadline lockTimeout = Deadline.after(timeouts.lock());
         BooleanSupplier keepWaiting =
                 () -> {
-                    if (since(start).compareTo(timeouts.lock()) > 0) {
+                    if (lockTimeout.hasPassed()) {
                         dropSecondary.run();
                     }
                     return true;
@@ -243,10 +243,6 @@ final class Images {
 
     private ImageScript script(String directory) {
         return new ImageScript(module.home(), directory);
-    }
-
-    private static Duration since(long nanos) {
-        return Duration.ofNanos(System.nanoTime() - nanos);
     }
 
     private void log(String text) {

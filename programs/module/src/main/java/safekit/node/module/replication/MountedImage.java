@@ -1,16 +1,16 @@
 package safekit.node.module.replication;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import safekit.linux.concurrent.Deadline;
 import safekit.linux.mount.ImageShutdown;
 import safekit.linux.mount.PinnedMount;
+import safekit.linux.process.Program;
 import safekit.linux.sys.CallFailed;
 import safekit.linux.sys.ProcFile;
 
@@ -61,31 +61,32 @@ record MountedImage(PinnedMount pin, ImageGuard guard) {
 
     private void run(List<String> command, Duration maxStall, BooleanSupplier keepWaiting)
             throws IOException {
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        try {
-            String progress = "";
-            long progressAt = 0;
-            while (!process.waitFor(POLL_INTERVAL)) {
-                String now = completedRequests();
-                if (!now.equals(progress)) {
-                    progress = now;
-                    progressAt = System.nanoTime();
-                } else if (System.nanoTime() - progressAt > maxStall.toNanos()) {
-                    throw new IOException("no progress for %s s".formatted(maxStall.toSeconds()));
-                }
-                if (!keepWaiting.getAsBoolean()) {
-                    return;
-                }
-            }
-            if (process.exitValue() != 0) {
-                byte[] output = process.getInputStream().readAllBytes();
-                throw new IOException(new String(output, StandardCharsets.UTF_8).strip());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the module ends");
-        } finally {
-            process.destroyForcibly();
+        var watch =
+                new Program.Watch<IOException>() {
+                    private Deadline nextCheck = Deadline.after(POLL_INTERVAL);
+                    private Deadline stalled = Deadline.never();
+                    private String progress = "";
+
+                    @Override
+                    public boolean keepRunning() throws IOException {
+                        if (!nextCheck.hasPassed()) {
+                            return true;
+                        }
+                        nextCheck = Deadline.after(POLL_INTERVAL);
+                        String now = completedRequests();
+                        if (!now.equals(progress)) {
+                            progress = now;
+                            stalled = Deadline.after(maxStall);
+                        } else if (stalled.hasPassed()) {
+                            throw new IOException(
+                                    "no progress for %s s".formatted(maxStall.toSeconds()));
+                        }
+                        return keepWaiting.getAsBoolean();
+                    }
+                };
+        Program.Result result = Program.of(command).mergeErrors().run(Deadline.UNLIMITED, watch);
+        if (!result.succeeded() && !result.killed()) {
+            throw new IOException(result.output().strip());
         }
     }
 

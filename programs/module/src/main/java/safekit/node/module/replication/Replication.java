@@ -70,9 +70,7 @@ public interface Replication extends AutoCloseable {
     /**
      * Prepares the change to this setup. Any thread may call it; looking up names may take seconds.
      */
-    default Move to(ModuleSetup next) throws IOException {
-        return () -> {};
-    }
+    Move to(ModuleSetup next) throws IOException;
 
     /** How many messages and connections of the stream were refused. Any thread may call it. */
     long refused();
@@ -84,9 +82,7 @@ public interface Replication extends AutoCloseable {
     default void check() throws IOException {}
 
     /** The probe of the disks that hold the replicated directories. */
-    default Optional<DiskProbe> probe() {
-        return Optional.empty();
-    }
+    Optional<DiskProbe> probe();
 
     /**
      * Copies this node's files to the quarantine before its first resync, or fails with the reason.
@@ -101,13 +97,9 @@ public interface Replication extends AutoCloseable {
     CopyProgress progress();
 
     /** Keeps the files of this secondary unchanged for a backup, or fails with the reason. */
-    default FrozenFiles freeze(Path spoolDirectory, long spoolBytes) throws IOException {
-        throw new IOException("the module replicates no directory");
-    }
+    FrozenFiles freeze(Path spoolDirectory, long spoolBytes) throws IOException;
 
-    default List<Path> directories() {
-        return List.of();
-    }
+    List<Path> directories();
 
     /** Writes the caches of the images, for as long as that is {@code wanted}. */
     default void syncImages(BooleanSupplier wanted) throws IOException {}
@@ -122,9 +114,7 @@ public interface Replication extends AutoCloseable {
      * Reports a failed mount to {@link Events}, and returns the problems of the images. Any thread
      * may call it, and it may wait for a disk.
      */
-    default List<Problem> checkMounts() throws IOException {
-        return List.of();
-    }
+    List<Problem> checkMounts() throws IOException;
 
     /**
      * Begins to find the answer to a question. Returns why that is not possible; empty when it is.

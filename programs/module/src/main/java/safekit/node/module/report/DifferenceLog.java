@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import safekit.core.diagnostics.message.Message;
 
 /**
  * Writes to the log of a running module what differs between its nodes and should not. A difference
@@ -16,18 +16,15 @@ import java.util.function.Consumer;
 public final class DifferenceLog {
     static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private final Consumer<String> log;
+    private final Journal journal;
 
     /** When each difference was seen first. */
     private final Map<String, Long> since = new HashMap<>();
 
     private final Set<String> told = new HashSet<>();
 
-    /**
-     * @param log receives a line for people
-     */
-    public DifferenceLog(Consumer<String> log) {
-        this.log = log;
+    public DifferenceLog(Journal journal) {
+        this.journal = journal;
     }
 
     /** Takes all differences that there are now. */
@@ -37,7 +34,7 @@ public final class DifferenceLog {
         for (String each : differences) {
             long begin = since.computeIfAbsent(each, _ -> nowNanos);
             if (nowNanos - begin >= PATIENCE_NANOS && told.add(each)) {
-                log.accept(each);
+                journal.write(Message.PRINT_EVENT.line(each).from("heart"), 0);
             }
         }
     }

@@ -56,11 +56,6 @@ public final class Journal {
         }
     }
 
-    /** Gives the next lines the cause of the transition that runs. */
-    void resumes() {
-        follows(transition);
-    }
-
     /** The cause of what the thread that decides does now. */
     public long cause() {
         return cause;
@@ -74,7 +69,7 @@ public final class Journal {
      */
     public void event(boolean during, boolean goesOn) {
         if (during && !known) {
-            resumes();
+            follows(transition);
         }
         if (goesOn) {
             transition = cause;
@@ -134,7 +129,7 @@ public final class Journal {
      * @param resources empty when the start goes on
      */
     public void awaits(String resources) {
-        resumes();
+        follows(transition);
         if (!resources.isEmpty()) {
             trace("the start waits until checkers have said up or down: " + resources);
         }

@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import safekit.core.diagnostics.message.LogLine;
 import safekit.core.diagnostics.message.Message;
 import safekit.core.ha.failover.Resources;
@@ -117,29 +119,20 @@ public final class ResourceBoard {
      * rely on.
      */
     public String print() {
-        var text = new StringBuilder();
-        FIRST.forEach(name -> print(text, current.get(name)));
-        current.values().stream()
-                .filter(each -> !FIRST.contains(each.name()))
-                .forEach(each -> print(text, each));
-        return text.toString();
+        var others = current.keySet().stream().filter(name -> !FIRST.contains(name));
+        return Stream.concat(FIRST.stream(), others)
+                .map(current::get)
+                .filter(Objects::nonNull)
+                .map(ResourceBoard::line)
+                .collect(Collectors.joining());
     }
 
-    private static void print(
-            StringBuilder text, ResourceStore.@org.jspecify.annotations.Nullable Assignment each) {
-        if (each == null) {
-            return;
-        }
-        var line = new StringBuilder(each.name());
-        pad(line, VALUE_COLUMN).append(each.value());
-        pad(line, DATE_COLUMN).append(Dates.toSecond(each.dateMicros()));
-        text.append(line).append('\n');
+    private static String line(ResourceStore.Assignment each) {
+        String nameAndValue = pad(each.name(), VALUE_COLUMN) + each.value();
+        return pad(nameAndValue, DATE_COLUMN) + Dates.toSecond(each.dateMicros()) + "\n";
     }
 
-    private static StringBuilder pad(StringBuilder line, int column) {
-        do {
-            line.append(' ');
-        } while (line.length() < column);
-        return line;
+    private static String pad(String text, int column) {
+        return text + " ".repeat(Math.max(1, column - text.length()));
     }
 }

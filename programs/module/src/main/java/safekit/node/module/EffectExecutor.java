@@ -1,0 +1,151 @@
+package safekit.node.module;
+
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import safekit.core.base.DisplayState;
+import safekit.core.base.Substate;
+import safekit.core.diagnostics.message.Message;
+import safekit.core.ha.failover.LoopCounter;
+import safekit.core.ha.failover.RuleAction;
+import safekit.core.ha.failover.RuleBook;
+import safekit.core.ha.failover.Verdict;
+import safekit.core.ha.maxloop.LoopGate;
+import safekit.core.ha.mirror.Command;
+import safekit.core.ha.mirror.ModuleCommand;
+
+/**
+ * What the executors of all state machines share: passes commands to the state machine and its
+ * replies back, and counts automatic commands for {@code maxloop}. Confined to the event loop.
+ */
+abstract class EffectExecutor implements RuleBook.Wanted {
+    final ModuleParts parts;
+    private final Runnable reboot;
+    private final Map<Long, Consumer<String>> replies = new TreeMap<>();
+    private long last;
+
+    /**
+     * @param reboot for {@code automatic_reboot}; throws UncheckedIOException if it fails
+     */
+    EffectExecutor(ModuleParts parts, Runnable reboot) {
+        this.parts = parts;
+        this.reboot = reboot;
+    }
+
+    /** The state that users see. */
+    abstract DisplayState shown();
+
+    /** Whether no transition is running scripts or changing mounts or addresses. */
+    abstract boolean settled();
+
+    /** Whether the state machine would execute this command. */
+    abstract boolean accepts(ModuleCommand order);
+
+    /** Executes or refuses a command. {@link #reply} receives the answer with this token. */
+    abstract void ordered(ModuleCommand order, long token);
+
+    boolean ready() {
+        return shown().substate() == Substate.Ready;
+    }
+
+    /**
+     * Gives an order of safeadmin or of a failover rule.
+     *
+     * @param answer receives why it was refused; empty when it was accepted
+     */
+    void give(ModuleCommand order, Consumer<String> answer) {
+        parts.post(() -> decide(order, answer));
+    }
+
+    /** Counts the order only when it is carried out, because one fault may lead to several. */
+    private void decide(ModuleCommand order, Consumer<String> answer) {
+        ModuleCommand executed = accepts(order) ? counted(order) : order;
+        ordered(executed, awaited(answer));
+    }
+
+    /** Counts the order. Returns it, or what is done instead because there were too many. */
+    private ModuleCommand counted(ModuleCommand order) {
+        parts.failures().ordered(order);
+        LoopGate.Passed passed = parts.maxLoop().pass(order);
+        if (!parts.maxLoop().unkept().isEmpty()) {
+            parts.journal().trace(parts.maxLoop().unkept());
+        }
+        boolean stays = passed.outcome() == LoopCounter.Outcome.REBOOT && !goesDown(order);
+        return stays ? order : passed.order();
+    }
+
+    /**
+     * Restarts the server because of this order, which the log tells before. Returns false when
+     * that fails.
+     */
+    private boolean goesDown(ModuleCommand order) {
+        parts.journal().write(order.line());
+        try {
+            reboot.run();
+            return true;
+        } catch (UncheckedIOException refused) {
+            String why = "automatic_reboot: the server does not reboot: " + refused.getMessage();
+            parts.journal().write(Message.PRINT_EVENT.line(why).from("heart"));
+            return false;
+        }
+    }
+
+    /** A rule's action is caused by the last change of one of its resources. */
+    @Override
+    public void because(Verdict.Act rule, List<String> resources) {
+        parts.failures().ruleActs(resources);
+        parts.journal().follows(parts.board().causeOf(resources));
+        parts.journal().ruleHolds(rule.label(), rule.action().name(), rule.reason());
+    }
+
+    @Override
+    public void act(RuleAction action, String label) {
+        submitAutomatic(Command.valueOf(action.name()), ModuleCommand.FROM_RULE + label);
+    }
+
+    /** Submits a command that counts for {@code maxloop}, and whose answer nobody awaits. */
+    void submitAutomatic(Command command, String author) {
+        give(new ModuleCommand(command, false, author, true, ""), _ -> {});
+    }
+
+    /**
+     * Gives the orders that follow from the restart of another module, or from monitored processes.
+     * The latter are dropped while the module is not Ready, for example because of such an order;
+     * they will be asked for again.
+     */
+    void follow() {
+        if (parts.maintenance().acts() && parts.checkers().takeRestart(ready())) {
+            parts.journal().begins();
+            submitAutomatic(Command.stopstart, "called by modulecheck");
+        }
+        MonitoredProcesses processes = parts.processes();
+        for (ModuleCommand order = processes.next(); order != null; order = processes.next()) {
+            ModuleCommand wanted = order;
+            parts.post(
+                    () -> {
+                        if (ready()) {
+                            decide(wanted, _ -> {});
+                        }
+                    });
+        }
+    }
+
+    /** Takes a receiver for an answer of the state machine, and returns its number. */
+    long awaited(Consumer<String> answer) {
+        last++;
+        replies.put(last, answer);
+        return last;
+    }
+
+    /** Passes on an answer of the state machine: why it refuses, or an empty text. */
+    void reply(long number, String error) {
+        Consumer<String> waiting = replies.remove(number);
+        if (waiting != null) {
+            waiting.accept(error);
+        } else if (!error.isEmpty()) {
+            parts.journal().trace("an order was refused: " + error);
+        }
+    }
+}
