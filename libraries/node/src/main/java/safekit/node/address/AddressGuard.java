@@ -24,16 +24,16 @@ import safekit.linux.net.VirtualAddress;
  * holds.
  */
 final class AddressGuard {
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long CHECK_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /**
      * In each tenth look the address is set again even when it is there, because the routes that
      * name it as their source may be gone.
      */
-    private static final int LOOKS_PER_ROUTE = 10;
+    private static final int CHECKS_PER_ROUTE = 10;
 
-    private static final int MOST = 5;
-    private static final long WITHIN_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final int MAX_RESTORES = 5;
+    private static final long RESTORE_WINDOW_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final List<VirtualAddress> addresses;
     private final Supplier<Lease> leases;
@@ -47,9 +47,9 @@ final class AddressGuard {
     private Duration lifetime;
 
     private long renewedAt;
-    private long looks;
+    private long checks;
     private boolean closed;
-    private volatile boolean helpless;
+    private volatile boolean failing;
     private volatile boolean assigned = true;
 
     /** Looks after addresses that were set with this lifetime, until {@link #close}. */
@@ -66,8 +66,8 @@ final class AddressGuard {
     }
 
     /** Whether an address is missing and cannot be put back. */
-    boolean isHelpless() {
-        return helpless;
+    boolean isFailing() {
+        return failing;
     }
 
     /** Whether the latest look found all addresses on the interfaces. */
@@ -82,7 +82,7 @@ final class AddressGuard {
     }
 
     private void run() throws InterruptedException {
-        while (look()) {
+        while (check()) {
             Poll.sleep(Duration.ofNanos(pauseNanos()));
         }
     }
@@ -90,16 +90,16 @@ final class AddressGuard {
     private long pauseNanos() {
         Lease lease = leases.get();
         return lease.isLimited()
-                ? Math.min(LOOK_NANOS, lease.renewalIntervalNanos() / 2)
-                : LOOK_NANOS;
+                ? Math.min(CHECK_INTERVAL_NANOS, lease.renewalIntervalNanos() / 2)
+                : CHECK_INTERVAL_NANOS;
     }
 
     /** Renews the addresses and puts missing ones back. Returns false after {@link #close}. */
-    private synchronized boolean look() {
+    private synchronized boolean check() {
         if (closed) {
             return false;
         }
-        looks++;
+        checks++;
         try {
             Interfaces interfaces = Interfaces.read();
             assigned =
@@ -109,9 +109,9 @@ final class AddressGuard {
             if (lease.holds(now)) {
                 maintain(interfaces, lease, now);
             }
-            helpless = false;
+            failing = false;
         } catch (IOException refused) { // The interface is away: the next look tries again.
-            helpless = true;
+            failing = true;
         }
         return true;
     }
@@ -131,7 +131,7 @@ final class AddressGuard {
         for (VirtualAddress address : addresses) {
             if (interfaces.owning(address.address()) == null) {
                 restore(address, lease, expired);
-            } else if (address.source() && looks % LOOKS_PER_ROUTE == 0) {
+            } else if (address.source() && checks % CHECKS_PER_ROUTE == 0) {
                 boolean _ = address.setFor(lease.lifetime());
             }
         }
@@ -139,10 +139,10 @@ final class AddressGuard {
 
     private void restore(VirtualAddress address, Lease lease, boolean expired) throws IOException {
         long now = System.nanoTime();
-        while (!restored.isEmpty() && now - restored.getFirst() > WITHIN_NANOS) {
+        while (!restored.isEmpty() && now - restored.getFirst() > RESTORE_WINDOW_NANOS) {
             restored.removeFirst();
         }
-        if (restored.size() >= MOST) {
+        if (restored.size() >= MAX_RESTORES) {
             throw new IOException(address + " is removed again and again");
         }
         boolean _ = address.setFor(lease.lifetime());

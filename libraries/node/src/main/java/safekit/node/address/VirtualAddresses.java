@@ -52,7 +52,7 @@ public final class VirtualAddresses implements Addresses {
     private static final Duration EXPECTED_WITHIN = Duration.ofSeconds(5);
 
     private static final int FIRST_ANNOUNCEMENTS = 3;
-    private static final Duration BETWEEN = Duration.ofMillis(300);
+    private static final Duration ANNOUNCE_INTERVAL = Duration.ofMillis(300);
 
     private final VirtualIp vip;
     private final Names names;
@@ -174,7 +174,7 @@ public final class VirtualAddresses implements Addresses {
     @Override
     public boolean restores() {
         AddressGuard now = guard;
-        return now != null && !now.isHelpless();
+        return now != null && !now.isFailing();
     }
 
     /**
@@ -327,7 +327,7 @@ public final class VirtualAddresses implements Addresses {
     static Stream<Duration> announcements(InterfaceConfig pace) {
         long repeated = pace.arpReroute() ? pace.arpElapse().dividedBy(pace.arpInterval()) : 0;
         return Stream.concat(
-                LongStream.range(1, FIRST_ANNOUNCEMENTS).mapToObj(BETWEEN::multipliedBy),
+                LongStream.range(1, FIRST_ANNOUNCEMENTS).mapToObj(ANNOUNCE_INTERVAL::multipliedBy),
                 LongStream.rangeClosed(1, repeated).mapToObj(pace.arpInterval()::multipliedBy));
     }
 

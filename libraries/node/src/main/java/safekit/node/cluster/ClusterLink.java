@@ -37,14 +37,14 @@ import safekit.node.member.MembershipTransport;
  */
 final class ClusterLink implements MembershipTransport.Listener, TableExchange.Sender {
     /** Stands for a sender whose address is not in cluster.xml. */
-    private static final int STRANGER = -1;
+    private static final int UNKNOWN_NODE = -1;
 
     private static final String BEHIND = "!";
 
     private final List<String> nodes;
     private final ClusterMembers.Surroundings here;
     private final MembershipTransport.Setup setup;
-    private final MembershipTransport conversation;
+    private final MembershipTransport transport;
     private final TableExchange exchange;
     private final AddressSearch search;
     private final Map<Integer, Hint> hints = new ConcurrentHashMap<>();
@@ -79,28 +79,28 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
                                 config.slostCount(),
                                 false));
         exchange = new TableExchange(nodes, self, incarnation, this);
-        conversation = new MembershipTransport("cluster", setup, Kind.TABLE, this);
-        conversation.open(true);
+        transport = new MembershipTransport("cluster", setup, Kind.TABLE, this);
+        transport.open(true);
         var members = new LanRoutes.Members(nodes, self);
         AddressBook.Lookup lookup =
                 missing -> LanRoutes.of(config, config.lans(), members, config.port(), missing);
-        search = new AddressSearch("cluster names", new AddressBook(lookup), this::spokenWith);
+        search = new AddressSearch("cluster names", new AddressBook(lookup), this::setRoutes);
     }
 
     void start() {
         begun = System.nanoTime();
-        conversation.start();
+        transport.start();
         search.start();
     }
 
-    private void spokenWith(List<LanRoutes> found) {
+    private void setRoutes(List<LanRoutes> found) {
         routes = found;
-        conversation.routes(found);
+        transport.routes(found);
     }
 
     /** Tells the other nodes this table of own modules from now on. */
     void publish(MemberTable own) {
-        conversation.post(() -> exchange.publish(own, System.nanoTime()));
+        transport.post(() -> exchange.publish(own, System.nanoTime()));
     }
 
     /** Whether another node lives. */
@@ -119,11 +119,11 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
      */
     List<String> members(String module) {
         long now = members;
-        Map<Integer, MemberTable> told = others;
+        Map<Integer, MemberTable> tables = others;
         var names = new ArrayList<String>();
         for (int each = 0; each < nodes.size(); each++) {
             if (((now >>> each) & 1) != 0) {
-                MemberTable table = told.get(each);
+                MemberTable table = tables.get(each);
                 boolean behind = table == null || table.behind().contains(module);
                 boolean self = each == setup.identity().node();
                 names.add((behind && !self ? BEHIND : "") + nodes.get(each));
@@ -140,9 +140,9 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
     /** The nodes that are not among {@link #others}, each with the reason as far as it is known. */
     Map<String, String> silent() {
         var silent = new TreeMap<String, String>();
-        Map<Integer, MemberTable> told = others;
+        Map<Integer, MemberTable> tables = others;
         for (int node = 0; node < nodes.size(); node++) {
-            if (node != setup.identity().node() && !told.containsKey(node)) {
+            if (node != setup.identity().node() && !tables.containsKey(node)) {
                 silent.put(nodes.get(node), why(node));
             }
         }
@@ -150,8 +150,8 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
     }
 
     private String why(int node) {
-        Hint hint = lately(node);
-        Hint stranger = lately(STRANGER);
+        Hint hint = recentHint(node);
+        Hint stranger = recentHint(UNKNOWN_NODE);
         if (((alive >>> node) & 1) != 0) {
             return "it is still connecting";
         } else if (hint != null) {
@@ -162,45 +162,45 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
                 : "it sends no heartbeat, but messages arrive from " + stranger.sentence();
     }
 
-    private @Nullable Hint lately(int node) {
+    private @Nullable Hint recentHint(int node) {
         Hint hint = hints.get(node);
-        long patience = setup.membership().followerLost() * setup.membership().pulseNanos();
-        return hint == null || System.nanoTime() - hint.at() > patience ? null : hint;
+        long timeout = setup.membership().followerLost() * setup.membership().pulseNanos();
+        return hint == null || System.nanoTime() - hint.at() > timeout ? null : hint;
     }
 
     boolean isOff(String node) {
         int index = nodes.indexOf(node);
         return index >= 0
                 && ((alive >>> index) & 1) == 0
-                && lately(index) == null
-                && lately(STRANGER) == null;
+                && recentHint(index) == null
+                && recentHint(UNKNOWN_NODE) == null;
     }
 
     boolean isSettled() {
         if (others.size() == nodes.size() - 1) {
             return true;
         }
-        Membership.Settings patience = setup.membership();
-        long pulses = (System.nanoTime() - begun) / patience.pulseNanos();
+        Membership.Settings timeout = setup.membership();
+        long pulses = (System.nanoTime() - begun) / timeout.pulseNanos();
         boolean allKnown =
                 Long.bitCount(alive | 1L << setup.identity().node()) <= others.size() + 1;
-        return allKnown && pulses >= patience.leaderLost();
+        return allKnown && pulses >= timeout.leaderLost();
     }
 
     long refused() {
-        return conversation.refused();
+        return transport.refused();
     }
 
     void close() {
         search.close();
-        conversation.close();
+        transport.close();
     }
 
     // ---- told by the conversation
 
     @Override
     public void install(View view, long living) {
-        conversation.installed(view);
+        transport.installed(view);
         if (view.members() != members) {
             members = view.members();
             here.changed(CommandLogLine.clusterStateUpdated());
@@ -210,7 +210,7 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
 
     @Override
     public void heard(int node, List<Neighbour> interfaces) {
-        if (conversation.membership().alive(node)) {
+        if (transport.membership().alive(node)) {
             // Its last heartbeat says nothing about why it may become unreachable later.
             hints.remove(node);
         } else {
@@ -223,7 +223,7 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
     public void heard(Envelope message) throws Refused {
         TableCodec.Part part = TableCodec.read(message.body(), nodes.size());
         int from = message.header().node();
-        Membership membership = conversation.membership();
+        Membership membership = transport.membership();
         if (!membership.alive(from)) {
             return;
         }
@@ -263,7 +263,7 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
     public void refused(InetAddress from, Refusal refusal) {
         int node = nodeAt(from);
         String why = Mismatch.ofClusterMember(refusal);
-        String sentence = node == STRANGER ? from.getHostAddress() + ": " + why : why;
+        String sentence = node == UNKNOWN_NODE ? from.getHostAddress() + ": " + why : why;
         hints.put(node, new Hint(System.nanoTime(), sentence));
     }
 
@@ -275,24 +275,24 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
                 }
             }
         }
-        return STRANGER;
+        return UNKNOWN_NODE;
     }
 
     // ---- sending for the exchange
 
     @Override
     public void all(TableCodec.Part part) {
-        conversation.say(datagram(part));
+        transport.say(datagram(part));
     }
 
     @Override
     public void one(int node, TableCodec.Part part) {
-        conversation.say(node, datagram(part));
+        transport.say(node, datagram(part));
     }
 
     @Override
     public long life() {
-        return conversation.membership().life();
+        return transport.membership().life();
     }
 
     private MembershipTransport.Datagram datagram(TableCodec.Part part) {

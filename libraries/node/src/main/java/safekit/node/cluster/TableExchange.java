@@ -21,10 +21,10 @@ import safekit.core.protocol.wire.TableCodec.Part;
  * thread-safe.
  */
 final class TableExchange {
-    private static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long RESEND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** A table that was not confirmed for so long may have changed. */
-    private static final long OLD_NANOS = 3 * AGAIN_NANOS;
+    private static final long STALE_NANOS = 3 * RESEND_NANOS;
 
     /** Sends parts of tables. */
     interface Sender {
@@ -45,7 +45,7 @@ final class TableExchange {
     private final Map<Integer, Share> shares = new TreeMap<>();
     private long version;
     private long alive;
-    private long tellAt;
+    private long sendAt;
 
     /**
      * Sends nothing before {@link #publish}.
@@ -86,7 +86,7 @@ final class TableExchange {
             share.parts[i] = parts.get(i);
         }
         shares.put(self, share);
-        tellAt = now;
+        sendAt = now;
     }
 
     /**
@@ -103,12 +103,12 @@ final class TableExchange {
             } else if (((alive >>> node) & 1) == 0 && node != self) {
                 shares.put(node, new Share(0, 1, null, now));
                 // A node that is new for us accepts our messages only after our next pulse.
-                tellAt = Math.min(tellAt, now + pulse);
+                sendAt = Math.min(sendAt, now + pulse);
             }
         }
         alive = living;
-        if (now - tellAt >= 0) {
-            tellAt = now + AGAIN_NANOS;
+        if (now - sendAt >= 0) {
+            sendAt = now + RESEND_NANOS;
             parts(self, wanted(now)).forEach(sender::all);
         }
     }
@@ -116,7 +116,7 @@ final class TableExchange {
     private long wanted(long now) {
         long wanted = 0;
         for (Map.Entry<Integer, Share> each : shares.entrySet()) {
-            boolean old = now - each.getValue().confirmedAt >= OLD_NANOS;
+            boolean old = now - each.getValue().confirmedAt >= STALE_NANOS;
             wanted |= old && each.getKey() != self ? 1L << each.getKey() : 0;
         }
         return wanted;
@@ -124,12 +124,12 @@ final class TableExchange {
 
     private List<Part> parts(int about, long wanted) {
         Share share = shares.get(about);
-        var told = new ArrayList<Part>();
+        var result = new ArrayList<Part>();
         if (share != null && share.complete()) {
             for (int number = 0; number < share.parts.length; number++) {
                 Bytes content = share.parts[number];
                 if (content != null) {
-                    told.add(
+                    result.add(
                             new Part(
                                     sender.life(),
                                     wanted,
@@ -141,7 +141,7 @@ final class TableExchange {
                 }
             }
         }
-        return told;
+        return result;
     }
 
     /** Takes a part from a living node. Returns true when it completes a new table. */

@@ -20,7 +20,7 @@ final class Polls implements AutoCloseable {
     private final String name;
     private final Counting counting;
     private final ProcessMonitor monitor;
-    private final Executor deciding;
+    private final Executor eventLoop;
     private final Map<MonitoredProcess, Turn> turns = new LinkedHashMap<>();
     private Duration cycle;
     private @Nullable Thread thread;
@@ -39,12 +39,12 @@ final class Polls implements AutoCloseable {
             Duration cycle,
             Counting counting,
             ProcessMonitor monitor,
-            Executor deciding) {
+            Executor eventLoop) {
         this.name = name;
         this.cycle = cycle;
         this.counting = counting;
         this.monitor = monitor;
-        this.deciding = deciding;
+        this.eventLoop = eventLoop;
     }
 
     /**
@@ -96,10 +96,10 @@ final class Polls implements AutoCloseable {
             for (int at = 0; at < due.size(); at++) {
                 Turn turn = due.get(at);
                 int count = running.get(at);
-                deciding.execute(() -> monitor.came(turn.process(), turn.window(), count));
+                eventLoop.execute(() -> monitor.counted(turn.process(), turn.window(), count));
             }
-        } catch (IOException nobody) {
-            deciding.execute(() -> monitor.tellOnce(String.valueOf(nobody.getMessage())));
+        } catch (IOException failure) {
+            eventLoop.execute(() -> monitor.countFailed(String.valueOf(failure.getMessage())));
         }
     }
 

@@ -88,14 +88,14 @@ public final class ProcessMonitor implements AutoCloseable {
     /**
      * Looks at nothing before a class is active.
      *
-     * @param deciding runs tasks on the thread that decides
+     * @param eventLoop runs tasks on the thread that decides
      */
-    public ProcessMonitor(Errd errd, Results results, Executor deciding) {
+    public ProcessMonitor(Errd errd, Results results, Executor eventLoop) {
         this.results = results;
         entries = errd.processes().stream().map(Entry::new).toList();
         Duration cycle = errd.pollTimer();
-        processes = new Polls("errd", cycle, this::processes, this, deciding);
-        services = new Polls("errd services", cycle, ProcessMonitor::services, this, deciding);
+        processes = new Polls("errd", cycle, this::processes, this, eventLoop);
+        services = new Polls("errd services", cycle, ProcessMonitor::services, this, eventLoop);
     }
 
     /**
@@ -226,7 +226,7 @@ public final class ProcessMonitor implements AutoCloseable {
     }
 
     /** Receives a count from {@link Polls}, and ignores it if its window has closed. */
-    void came(MonitoredProcess process, long window, int running) {
+    void counted(MonitoredProcess process, long window, int running) {
         Entry entry = entry(process);
         if (entry != null && entry.window == window) {
             boolean before = entry.watch.failed();
@@ -246,7 +246,7 @@ public final class ProcessMonitor implements AutoCloseable {
         return "proc." + process.name();
     }
 
-    void tellOnce(String why) {
+    void countFailed(String why) {
         if (!why.equals(unknown)) {
             unknown = why;
             results.unknown(why);

@@ -24,8 +24,8 @@ import safekit.node.socket.HostNames;
  * may call the methods. Those that throw wait for their result.
  */
 final class Balancer implements FarmLink.Listener {
-    private static final long LOOK_MILLIS = 250;
-    private static final int LOOKS = 4;
+    private static final long CHECK_MILLIS = 250;
+    private static final int CHECKS_PER_REPAIR = 4;
     private static final Duration COUNT_INTERVAL = Duration.ofSeconds(10);
 
     /** What this node does with packets for the virtual addresses. */
@@ -48,7 +48,7 @@ final class Balancer implements FarmLink.Listener {
     private final KernelRules rules;
     private final Groups groups;
     private final ClientNotices clients;
-    private final PinnedConnections kept;
+    private final PinnedConnections pinned;
     private final Map<Integer, List<Neighbour>> neighbours = new TreeMap<>();
     private List<Neighbour> own = List.of();
     private Mode mode = Mode.NOTHING;
@@ -58,7 +58,7 @@ final class Balancer implements FarmLink.Listener {
     /** Why the kernel does not have the wanted rules; empty if it has them. */
     private String failure = "";
 
-    private long looks;
+    private long checks;
     private Deadline nextCount = Deadline.after(Duration.ZERO);
     private @Nullable FarmLink link;
 
@@ -76,7 +76,7 @@ final class Balancer implements FarmLink.Listener {
         rules = new KernelRules(networks);
         groups = new Groups(setup);
         clients = new ClientNotices(setup, networks, groups, thread.executor());
-        kept = new PinnedConnections(addresses, networks, groups, setup.self());
+        pinned = new PinnedConnections(addresses, networks, groups, setup.self());
     }
 
     /**
@@ -85,8 +85,8 @@ final class Balancer implements FarmLink.Listener {
      */
     void start(FarmLink toOthers) {
         link = toOthers;
-        thread.run(() -> tellOthers(Interfaces.read()));
-        thread.every(LOOK_MILLIS, this::look);
+        thread.run(() -> publishInterfaces(Interfaces.read()));
+        thread.every(CHECK_MILLIS, this::check);
     }
 
     // ---- calls
@@ -115,7 +115,7 @@ final class Balancer implements FarmLink.Listener {
      * Puts the rules of this balancer in the place of the old ones. It happens at once when the
      * module does not wait for the members.
      */
-    private void arrive() throws IOException {
+    private void replaceInherited() throws IOException {
         if (mode != Mode.INHERITING) {
             return;
         }
@@ -126,7 +126,7 @@ final class Balancer implements FarmLink.Listener {
             addresses.set(interfaces);
         }
         keepOwn(); // Connections may have begun since the others were told.
-        rules.bring(wanted(), interfaces, true);
+        rules.apply(wanted(), interfaces, true);
         mode = inherited;
         before = null;
         old.thread.await(old::release);
@@ -144,11 +144,11 @@ final class Balancer implements FarmLink.Listener {
     void claim() throws IOException {
         thread.await(
                 () -> {
-                    arrive();
+                    replaceInherited();
                     Interfaces interfaces = Interfaces.read();
-                    tellOthers(interfaces);
+                    publishInterfaces(interfaces);
                     mode = Mode.FORWARDING;
-                    rules.bring(wanted(), interfaces, true);
+                    rules.apply(wanted(), interfaces, true);
                     List<InetAddress> set = addresses.set(interfaces);
                     mode = Mode.SERVING;
                     for (InetAddress each : set) {
@@ -162,7 +162,7 @@ final class Balancer implements FarmLink.Listener {
     void drop() throws IOException {
         thread.await(
                 () -> {
-                    arrive();
+                    replaceInherited();
                     addresses.remove();
                     mode = mode == Mode.SERVING ? Mode.FORWARDING : mode;
                     return mode;
@@ -178,7 +178,7 @@ final class Balancer implements FarmLink.Listener {
     void forget() throws IOException {
         thread.await(
                 () -> {
-                    arrive();
+                    replaceInherited();
                     if (mode == Mode.FORWARDING) {
                         mode = Mode.NOTHING;
                         rules.remove();
@@ -235,7 +235,7 @@ final class Balancer implements FarmLink.Listener {
         thread.run(
                 () -> {
                     view = next;
-                    kept.only(alive);
+                    pinned.only(alive);
                     gathering = next.stage() == View.Stage.KEEPING || mode == Mode.INHERITING;
                     if (next.stage() != View.Stage.SETTLED) {
                         clients.moving();
@@ -244,32 +244,32 @@ final class Balancer implements FarmLink.Listener {
                         gather(next);
                     } else {
                         keepOwn();
-                        toOthers().offer(next, kept.own());
-                        bring();
+                        toOthers().offer(next, pinned.own());
+                        apply();
                     }
                 });
     }
 
     private void keepOwn() throws IOException {
         if (serves()) {
-            kept.keepOwn(view);
+            pinned.keepOwn(view);
         }
     }
 
     private void gather(View next) throws IOException {
-        List<PinnedConnection> own = serves() ? kept.claimed(next) : List.of();
+        List<PinnedConnection> own = serves() ? pinned.claimed(next) : List.of();
         toOthers().keep(next, own, others -> thread.run(() -> gathered(next, own, others)));
     }
 
     /**
      * Takes the connections that other nodes keep. When the kernel refuses the rules, {@link
-     * #watch} begins again.
+     * #repair} begins again.
      */
     private void gathered(View of, List<PinnedConnection> own, List<PinnedConnection> others)
             throws IOException {
         if (of.equals(view)) {
-            kept.gathered(of, own, others);
-            bring();
+            pinned.gathered(of, own, others);
+            apply();
             gathering = false;
         }
     }
@@ -280,7 +280,7 @@ final class Balancer implements FarmLink.Listener {
                 () -> {
                     neighbours.put(node, interfaces);
                     if (!gathering) {
-                        bring();
+                        apply();
                     }
                 });
     }
@@ -292,9 +292,9 @@ final class Balancer implements FarmLink.Listener {
         // Views tell only of members. The clients of another node must hear that it is gone, too.
         thread.run(
                 () -> {
-                    kept.only(~(1L << node));
+                    pinned.only(~(1L << node));
                     if (!gathering) {
-                        bring();
+                        apply();
                     }
                 });
     }
@@ -307,13 +307,13 @@ final class Balancer implements FarmLink.Listener {
     // ---- the thread
 
     /**
-     * Puts the view into effect and tells the members. After a failure {@link #watch} tries again.
+     * Puts the view into effect and tells the members. After a failure {@link #repair} tries again.
      */
-    private void bring() throws IOException {
+    private void apply() throws IOException {
         if (mode == Mode.INHERITING) {
-            arrive();
+            replaceInherited();
         } else if (mode != Mode.NOTHING) {
-            rules.bring(wanted(), Interfaces.read(), isFailing());
+            rules.apply(wanted(), Interfaces.read(), isFailing());
         }
         if (isFailing()) {
             listener.log(Message.BALANCING_RESTORED.line(failure));
@@ -337,11 +337,11 @@ final class Balancer implements FarmLink.Listener {
             }
             byNetwork.add(there);
         }
-        return new KernelRules.Wanted(view.stage(), groups.owners(view), kept.all(), byNetwork);
+        return new KernelRules.Wanted(view.stage(), groups.owners(view), pinned.all(), byNetwork);
     }
 
     /** Tells the other nodes the interfaces and addresses of this one. */
-    private void tellOthers(Interfaces interfaces) {
+    private void publishInterfaces(Interfaces interfaces) {
         List<Neighbour> now =
                 networks.stream().map(each -> each.own(each.link(interfaces))).toList();
         if (!now.equals(own)) {
@@ -353,21 +353,21 @@ final class Balancer implements FarmLink.Listener {
     /**
      * Checks the rules more often than the rest: without them this node would answer all clients.
      */
-    private void look() throws IOException {
-        looks++;
-        if (looks % LOOKS == 0 || rules.touched()) {
-            watch();
+    private void check() throws IOException {
+        checks++;
+        if (checks % CHECKS_PER_REPAIR == 0 || rules.touched()) {
+            repair();
         }
     }
 
     /** Repairs rules, addresses and interfaces that others have changed. */
-    private void watch() throws IOException {
+    private void repair() throws IOException {
         boolean waits = mode == Mode.INHERITING && !isFailing();
         if (mode == Mode.NOTHING || waits) {
             return;
         }
         Interfaces interfaces = Interfaces.read();
-        tellOthers(interfaces);
+        publishInterfaces(interfaces);
         if (isFailing()) {
             tryAgain();
         }
@@ -376,7 +376,7 @@ final class Balancer implements FarmLink.Listener {
         }
         String damage = rules.damage(interfaces);
         if (!damage.isEmpty()) {
-            rules.bring(wanted(), interfaces, true);
+            rules.apply(wanted(), interfaces, true);
             listener.log(Message.BALANCING_RESTORED.line(damage));
         }
         if (mode == Mode.SERVING) {
@@ -395,7 +395,7 @@ final class Balancer implements FarmLink.Listener {
      * that have a new node.
      */
     private void tryAgain() throws IOException {
-        BalancerThread.Task again = gathering ? () -> gather(view) : this::bring;
+        BalancerThread.Task again = gathering ? () -> gather(view) : this::apply;
         try {
             again.run();
         } finally {

@@ -14,7 +14,7 @@ import safekit.linux.concurrent.Threads;
 
 /** The thread of a {@link Balancer}. Any other thread may call the methods. */
 final class BalancerThread {
-    private static final long LOOK_AGAIN_MILLIS = 50;
+    private static final long POLL_MILLIS = 50;
     private static final long LAST_TASK_SECONDS = 5;
 
     private final Consumer<String> failed;
@@ -80,7 +80,7 @@ final class BalancerThread {
 
     private void later(Runnable again) {
         try {
-            var _ = thread.schedule(again, LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = thread.schedule(again, POLL_MILLIS, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException closed) {
             // Those who wait ask the balancer that has replaced this one.
         }

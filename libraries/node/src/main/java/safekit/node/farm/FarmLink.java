@@ -58,7 +58,7 @@ final class FarmLink implements MembershipTransport.Listener {
 
     private final FarmSetup setup;
     private final Listener listener;
-    private final MembershipTransport conversation;
+    private final MembershipTransport transport;
     private final AddressSearch search;
     private final PinnedConnectionExchange exchange;
     private final Map<Integer, List<Neighbour>> places = new TreeMap<>();
@@ -67,7 +67,7 @@ final class FarmLink implements MembershipTransport.Listener {
     /**
      * Nodes and reasons that were told to the listener. Only for the thread of the conversation.
      */
-    private final Set<String> told = new HashSet<>();
+    private final Set<String> logged = new HashSet<>();
 
     /**
      * Sends nothing before {@link #start}. Looks up names, which may take seconds. That must come
@@ -79,20 +79,19 @@ final class FarmLink implements MembershipTransport.Listener {
         int pulses = setup.conversation().membership().leaderLost();
         exchange = new PinnedConnectionExchange(this::say, TURNS * pulses);
         List<String> _ = setup.addresses().look();
-        conversation =
-                new MembershipTransport("farm", setup.conversation(), Kind.CONNECTIONS, this);
-        conversation.routes(setup.addresses().known());
-        search = new AddressSearch("farm names", setup.addresses(), conversation::routes);
+        transport = new MembershipTransport("farm", setup.conversation(), Kind.CONNECTIONS, this);
+        transport.routes(setup.addresses().known());
+        search = new AddressSearch("farm names", setup.addresses(), transport::routes);
     }
 
     void start() {
-        conversation.start();
+        transport.start();
         search.start();
     }
 
     /** The membership protocol of the farm. */
     MembershipTransport transport() {
-        return conversation;
+        return transport;
     }
 
     /**
@@ -102,12 +101,12 @@ final class FarmLink implements MembershipTransport.Listener {
      *     conversation
      */
     void keep(View view, List<PinnedConnection> own, Consumer<List<PinnedConnection>> done) {
-        conversation.post(() -> exchange.begin(view.number(), own, done));
+        transport.post(() -> exchange.begin(view.number(), own, done));
     }
 
     /** Sets which connections stay with this node in this view, for nodes that ask. */
     void offer(View view, List<PinnedConnection> own) {
-        conversation.post(() -> exchange.offer(view.number(), own));
+        transport.post(() -> exchange.offer(view.number(), own));
     }
 
     /** The names of the other living nodes. */
@@ -118,12 +117,12 @@ final class FarmLink implements MembershipTransport.Listener {
     /** Stops sending and frees the ports. */
     void close() {
         search.close();
-        conversation.close();
+        transport.close();
     }
 
     private void say(int node, PinnedConnectionCodec.Said said) {
         MembershipTransport.Setup me = setup.conversation();
-        conversation.say(
+        transport.say(
                 node,
                 (out, lan, sequence, seals) ->
                         PinnedConnectionCodec.datagram(
@@ -177,7 +176,9 @@ final class FarmLink implements MembershipTransport.Listener {
             for (var peer : lan.peers().entrySet()) {
                 String name = setup.nodes().get(peer.getKey());
                 boolean isSender = peer.getValue().getAddress().equals(from);
-                if (isSender && refusal.isSignOfLife() && told.add(name + " " + refusal.reason())) {
+                if (isSender
+                        && refusal.isSignOfLife()
+                        && logged.add(name + " " + refusal.reason())) {
                     String why = Mismatch.ofFarmMember(name, refusal);
                     listener.log(Message.PRINT_EVENT.line(why).from("vipd"));
                 }

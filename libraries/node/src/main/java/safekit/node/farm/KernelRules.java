@@ -61,10 +61,10 @@ final class KernelRules {
      * Loads these rules for all networks in one transaction. A network whose interface is missing
      * is left out; {@link #damage} tells when the interface is back.
      *
-     * @param anew whether to load everything, because the kernel may not have what was loaded
+     * @param reload whether to load everything, because the kernel may not have what was loaded
      *     before
      */
-    void bring(Wanted wanted, Interfaces interfaces, boolean anew) throws IOException {
+    void apply(Wanted wanted, Interfaces interfaces, boolean reload) throws IOException {
         var text = new StringBuilder();
         var next = new TreeMap<String, Loaded>();
         boolean gathered = wanted.stage() != last.stage() && wanted.stage() == View.Stage.KEEPING;
@@ -75,7 +75,7 @@ final class KernelRules {
                 continue;
             }
             var rules = new Loaded(network.plan(link), link.index());
-            boolean fresh = anew || !rules.equals(loaded.get(network.table()));
+            boolean fresh = reload || !rules.equals(loaded.get(network.table()));
             next.put(network.table(), rules);
             if (fresh) {
                 text.append(Tables.replacing(rules.plan()));

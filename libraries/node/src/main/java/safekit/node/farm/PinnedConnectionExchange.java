@@ -31,7 +31,7 @@ final class PinnedConnectionExchange {
     }
 
     private final Sender sender;
-    private final int patience;
+    private final int timeoutTurns;
     private final Map<Integer, Gathered> others = new TreeMap<>();
     private List<Bytes> own = List.of();
     private long view;
@@ -40,12 +40,12 @@ final class PinnedConnectionExchange {
     /**
      * Asks nobody before {@link #begin}.
      *
-     * @param patience after so many turns without an answer a node is not waited for; it lives, but
-     *     only others hear it
+     * @param timeoutTurns after so many turns without an answer a node is not waited for; it lives,
+     *     but only others hear it
      */
-    PinnedConnectionExchange(Sender sender, int patience) {
+    PinnedConnectionExchange(Sender sender, int timeoutTurns) {
         this.sender = sender;
-        this.patience = patience;
+        this.timeoutTurns = timeoutTurns;
     }
 
     /** What one node has told so far. */
@@ -98,7 +98,7 @@ final class PinnedConnectionExchange {
         boolean all = true;
         for (int node : alive) {
             Gathered gathered = others.computeIfAbsent(node, _ -> new Gathered());
-            if (!gathered.complete() && gathered.silent < patience) {
+            if (!gathered.complete() && gathered.silent < timeoutTurns) {
                 gathered.silent++;
                 all = false;
                 ask(node, gathered);

@@ -40,11 +40,11 @@ import safekit.node.socket.LanSocket;
  * there, and tells the {@link Listener}.
  */
 public final class Heartbeats implements AutoCloseable {
-    private static final long LOOK_MILLIS = 1000;
-    private static final int MOST_AT_ONCE = 64;
+    private static final long ADDRESS_CHECK_MILLIS = 1000;
+    private static final int MAX_BATCH = 64;
 
     /** Heartbeats of the peer that are refused are told to the listener only once in this time. */
-    private static final long TELL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long REPORT_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final Identity identity;
     private final long proxySpeaker;
@@ -60,7 +60,7 @@ public final class Heartbeats implements AutoCloseable {
     private final ByteBuffer out =
             ByteBuffer.allocate(Envelope.DATAGRAM_MAX + 64).order(ByteOrder.LITTLE_ENDIAN);
     private volatile boolean closed;
-    private long toldAt = System.nanoTime() - TELL_NANOS;
+    private long reportedAt = System.nanoTime() - REPORT_INTERVAL_NANOS;
     private long sequence;
 
     private Heartbeats(
@@ -211,13 +211,13 @@ public final class Heartbeats implements AutoCloseable {
         Deadline nextCheck = Deadline.after(Duration.ZERO);
         try (selector) {
             while (!closed) {
-                selector.select(LOOK_MILLIS);
+                selector.select(ADDRESS_CHECK_MILLIS);
                 for (SelectionKey key : selector.selectedKeys()) {
                     receive((HeartbeatChannel) key.attachment());
                 }
                 selector.selectedKeys().clear();
                 if (nextCheck.hasPassed()) {
-                    nextCheck = Deadline.after(Duration.ofMillis(LOOK_MILLIS));
+                    nextCheck = Deadline.after(Duration.ofMillis(ADDRESS_CHECK_MILLIS));
                     look();
                 }
             }
@@ -235,7 +235,7 @@ public final class Heartbeats implements AutoCloseable {
         ByteBuffer in = channel.socket.receive();
         for (int taken = 1; in != null; taken++) {
             open(channel, in);
-            in = taken < MOST_AT_ONCE ? channel.socket.receive() : null;
+            in = taken < MAX_BATCH ? channel.socket.receive() : null;
         }
     }
 
@@ -295,8 +295,8 @@ public final class Heartbeats implements AutoCloseable {
     private void refused(HeartbeatChannel channel, Refusal refusal) {
         count(channel, refusal);
         boolean peer = refusal.isSignOfLife() && channel.socket.isFrom(channel.route.peer());
-        if (peer && System.nanoTime() - toldAt >= TELL_NANOS) {
-            toldAt = System.nanoTime();
+        if (peer && System.nanoTime() - reportedAt >= REPORT_INTERVAL_NANOS) {
+            reportedAt = System.nanoTime();
             listener.notUnderstood(refusal);
         }
     }

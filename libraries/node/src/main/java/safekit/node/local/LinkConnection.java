@@ -40,7 +40,7 @@ public final class LinkConnection implements MessageChannel {
     /** How long the other end may take to greet, and to take what is sent. */
     public static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    private static final Duration FOR_EVER = Duration.ZERO;
+    private static final Duration NO_TIMEOUT = Duration.ZERO;
     private static final int LARGEST =
             LocalCodec.HEADER_BYTES + LocalCodec.LARGEST_BODY + Sealer.TAG;
 
@@ -64,7 +64,7 @@ public final class LinkConnection implements MessageChannel {
     private final Selector writable;
     private final LocalDecoder decoder = new LocalDecoder();
     private volatile boolean asked;
-    private volatile Duration readTimeout = FOR_EVER;
+    private volatile Duration readTimeout = NO_TIMEOUT;
     private final LinkSeal outgoing;
     private final LinkSeal incoming;
     private final Duration handshakeTimeout;
@@ -88,7 +88,7 @@ public final class LinkConnection implements MessageChannel {
         socket.register(readable, SelectionKey.OP_READ);
         socket.register(writable, SelectionKey.OP_WRITE);
         try {
-            ClusterKey agreed = greet(key, calls, deadline);
+            ClusterKey agreed = handshake(key, calls, deadline);
             outgoing = new LinkSeal(agreed, calls);
             incoming = new LinkSeal(agreed, !calls);
             if (calls) {
@@ -104,13 +104,13 @@ public final class LinkConnection implements MessageChannel {
     }
 
     /** Connects to the daemon at this address, which must have the same key. */
-    public static LinkConnection to(InetSocketAddress address, ClusterKey key, Duration patience)
+    public static LinkConnection to(InetSocketAddress address, ClusterKey key, Duration timeout)
             throws IOException, Refused {
-        return to(address, key, patience, PATIENCE);
+        return to(address, key, timeout, PATIENCE);
     }
 
     public static LinkConnection to(
-            InetSocketAddress address, ClusterKey key, Duration toConnect, Duration toGreet)
+            InetSocketAddress address, ClusterKey key, Duration toConnect, Duration handshakeLimit)
             throws IOException, Refused {
         SocketChannel socket = SocketChannel.open();
         try {
@@ -119,7 +119,7 @@ public final class LinkConnection implements MessageChannel {
             socket.close();
             throw e;
         }
-        return new LinkConnection(socket, key, true, toGreet);
+        return new LinkConnection(socket, key, true, handshakeLimit);
     }
 
     /** Answers a caller. Returns when it has shown, within the limit, that it has the same key. */
@@ -132,7 +132,7 @@ public final class LinkConnection implements MessageChannel {
      * Exchanges the handshakes and returns the key of this connection. The side that is called
      * greets in any case: so the caller learns what does not fit.
      */
-    private ClusterKey greet(ClusterKey key, boolean calls, Deadline deadline)
+    private ClusterKey handshake(ClusterKey key, boolean calls, Deadline deadline)
             throws IOException, Refused {
         var exchange = new KeyExchange(keys());
         byte[] ours = LinkHandshake.ours(key.id(), exchange.open()).bytes();
@@ -230,11 +230,11 @@ public final class LinkConnection implements MessageChannel {
     }
 
     /** Reads so many bytes. The patience counts for each piece that arrives. */
-    private byte[] read(int length, Duration patience) throws IOException {
+    private byte[] read(int length, Duration timeout) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(length);
         while (!fill(bytes)) {
-            if (!await(readable, patience) && !patience.equals(FOR_EVER)) {
-                throw timeout(patience);
+            if (!await(readable, timeout) && !timeout.equals(NO_TIMEOUT)) {
+                throw timeout(timeout);
             }
         }
         return bytes.array();

@@ -39,8 +39,8 @@ import safekit.linux.concurrent.Threads;
  * methods, which return at once, unless their comments say otherwise.
  */
 public final class MembershipTransport {
-    private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final int MOST_AT_ONCE = 256;
+    private static final long ADDRESS_CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final int MAX_BATCH = 256;
 
     /**
      * By so many bits the incarnation is shifted, so that each start of a node gets numbers of its
@@ -135,7 +135,7 @@ public final class MembershipTransport {
     private List<Neighbour> interfaces = List.of();
     private long sequence;
     private long alive;
-    private long lookAt;
+    private long checkAt;
     private volatile boolean closed;
 
     /**
@@ -170,7 +170,7 @@ public final class MembershipTransport {
                     lans.forEach(lan -> lan.socket.close());
                     lans = MemberLan.of(next);
                     Arrays.fill(heardOn, null);
-                    lookAt = System.nanoTime();
+                    checkAt = System.nanoTime();
                 });
     }
 
@@ -212,12 +212,12 @@ public final class MembershipTransport {
     private void run() {
         long half = setup.membership().pulseNanos() / 2;
         long turnAt = System.nanoTime();
-        lookAt = turnAt;
+        checkAt = turnAt;
         try (selector) {
             while (!closed) {
                 long now = System.nanoTime();
-                if (now - lookAt >= 0) {
-                    lookAt = now + LOOK_NANOS;
+                if (now - checkAt >= 0) {
+                    checkAt = now + ADDRESS_CHECK_NANOS;
                     selector.selectNow(); // The ports of closed sockets are free only after this.
                     for (MemberLan lan : lans) {
                         lan.socket.look(selector, lan);
@@ -230,7 +230,7 @@ public final class MembershipTransport {
                 }
                 long wait = TimeUnit.NANOSECONDS.toMillis(turnAt - System.nanoTime());
                 selector.select(Math.max(1, wait));
-                hear();
+                receive();
                 for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
                     task.run();
                 }
@@ -252,8 +252,8 @@ public final class MembershipTransport {
         }
         listener.turn(alive);
         Membership.Settings settings = setup.membership();
-        long patience = settings.followerLost() * settings.pulseNanos();
-        lans.forEach(lan -> lan.silent(patience).forEach(listener::lostPeer));
+        long timeout = settings.followerLost() * settings.pulseNanos();
+        lans.forEach(lan -> lan.silent(timeout).forEach(listener::lostPeer));
     }
 
     private void step(Membership.Event event) {
@@ -309,13 +309,13 @@ public final class MembershipTransport {
 
     // ---- hearing
 
-    private void hear() throws IOException {
+    private void receive() throws IOException {
         for (SelectionKey key : selector.selectedKeys()) {
             var lan = (MemberLan) key.attachment();
             ByteBuffer in = lan.socket.receive();
             for (int taken = 1; in != null; taken++) {
                 open(lan, in);
-                in = taken < MOST_AT_ONCE ? lan.socket.receive() : null;
+                in = taken < MAX_BATCH ? lan.socket.receive() : null;
             }
         }
         selector.selectedKeys().clear();

@@ -15,19 +15,19 @@ import safekit.linux.net.Echo;
 
 /** Asks all witnesses against split brain at the same time. One answer is enough. Thread-safe. */
 public final class Witnesses implements Probe {
-    private static final Duration LONGEST = Duration.ofSeconds(2);
+    private static final Duration MAX_TIMEOUT = Duration.ofSeconds(2);
 
     private final List<Host> hosts;
-    private final Duration patience;
+    private final Duration pingTimeout;
 
     /** Asks these addresses. */
     Witnesses(List<HostAddress> addresses) {
-        this(addresses, LONGEST);
+        this(addresses, MAX_TIMEOUT);
     }
 
-    private Witnesses(List<HostAddress> addresses, Duration patience) {
+    private Witnesses(List<HostAddress> addresses, Duration pingTimeout) {
         hosts = addresses.stream().map(Host::new).toList();
-        this.patience = patience;
+        this.pingTimeout = pingTimeout;
     }
 
     /**
@@ -44,7 +44,7 @@ public final class Witnesses implements Probe {
                         .map(each -> (Checker.Splitbrain) each)
                         .flatMap(each -> each.witnesses().stream())
                         .toList(),
-                third.compareTo(LONGEST) < 0 ? third : LONGEST);
+                third.compareTo(MAX_TIMEOUT) < 0 ? third : MAX_TIMEOUT);
     }
 
     /** Whether the configuration names a witness. */
@@ -65,7 +65,7 @@ public final class Witnesses implements Probe {
     private Answer pingAll() throws InterruptedException {
         var answers = new LinkedBlockingQueue<Boolean>();
         hosts.forEach(host -> Threads.start("witness", () -> answers.add(answers(host))));
-        Deadline end = Deadline.after(patience.multipliedBy(2));
+        Deadline end = Deadline.after(pingTimeout.multipliedBy(2));
         for (Host _ : hosts) {
             if (Boolean.TRUE.equals(answers.poll(end.remainingNanos(), TimeUnit.NANOSECONDS))) {
                 return UP;
@@ -76,7 +76,7 @@ public final class Witnesses implements Probe {
 
     private boolean answers(Host host) {
         try {
-            return Echo.answers(host.address(patience.dividedBy(2)), patience);
+            return Echo.answers(host.address(pingTimeout.dividedBy(2)), pingTimeout);
         } catch (IOException unreachable) {
             return false;
         }

@@ -20,7 +20,7 @@ import safekit.node.home.ModuleHome;
  */
 public record OrphanedScript(Path file) {
     private static final System.Logger LOG = System.getLogger(OrphanedScript.class.getName());
-    private static final Duration TO_DIE = Duration.ofSeconds(5);
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private static final String SCRIPT = "script";
@@ -100,9 +100,9 @@ public record OrphanedScript(Path file) {
     }
 
     private void kill() throws IOException {
-        ProcessIdentity left = ProcessIdentity.read(file);
-        if (left != null) {
-            left.killGroup();
+        ProcessIdentity script = ProcessIdentity.read(file);
+        if (script != null) {
+            script.killGroup();
         }
     }
 
@@ -111,9 +111,9 @@ public record OrphanedScript(Path file) {
      */
     public void end() throws IOException {
         kill();
-        @Nullable ProcessIdentity left = ProcessIdentity.read(file);
-        if (left != null && !Poll.until(TO_DIE, POLL_INTERVAL, () -> !left.isAlive())) {
-            throw new IOException("the script with process id " + left.id() + " does not end");
+        @Nullable ProcessIdentity script = ProcessIdentity.read(file);
+        if (script != null && !Poll.until(KILL_TIMEOUT, POLL_INTERVAL, () -> !script.isAlive())) {
+            throw new IOException("the script with process id " + script.id() + " does not end");
         }
         Files.deleteIfExists(file);
     }

@@ -50,12 +50,12 @@ public final class Scripts {
     private final ScriptServices services;
     private final Map<Family, Problem> failedStarts = new ConcurrentSkipListMap<>();
     private volatile @Nullable Problem lastFailedStart;
-    private volatile Means means;
+    private volatile Settings settings;
     private volatile @Nullable RunningScript running;
     private volatile @Nullable String starting;
 
     /** The settings of {@code <user>}, and the environment that follows from them. */
-    private record Means(@Nullable User user, Map<String, String> environment) {}
+    private record Settings(@Nullable User user, Map<String, String> environment) {}
 
     /**
      * @param user null when the module runs no scripts
@@ -63,7 +63,7 @@ public final class Scripts {
     public Scripts(ModuleHome home, @Nullable User user, Consumer<LogLine> log) {
         this.home = home;
         this.log = log;
-        means = new Means(user, environment(home, user));
+        settings = new Settings(user, environment(home, user));
         noted = OrphanedScript.of(home);
         application = new ApplicationMark(home);
         services =
@@ -77,7 +77,7 @@ public final class Scripts {
      * Takes another {@code <user>} for the scripts that begin from now on. Any thread may call it.
      */
     public void reconfigure(@Nullable User user) {
-        means = new Means(user, environment(home, user));
+        settings = new Settings(user, environment(home, user));
     }
 
     /** The environment variables of scripts beside those of the daemon. */
@@ -135,7 +135,7 @@ public final class Scripts {
 
     private boolean execute(ScriptCall call, BiFunction<ScriptCall, User, Duration> limits) {
         Path file = find(home.userBin(), call.name());
-        Means now = means;
+        Settings now = settings;
         User user = now.user();
         if (user == null || file == null) {
             return true;
@@ -193,7 +193,7 @@ public final class Scripts {
     /** Every role can read a problem, but not the scripts' variables. */
     private String masked(String output) {
         var secrets = new ArrayList<String>();
-        means.environment()
+        settings.environment()
                 .forEach((name, value) -> secrets.addAll(Redactor.secretsIn(name + "=" + value)));
         return new Redactor(secrets).mask(output);
     }
@@ -219,7 +219,7 @@ public final class Scripts {
     public Script program(String name, String executable, List<String> arguments) {
         var call = new ScriptCall(name, List.of(), List.of(), ScriptCall.Timeout.NONE);
         Path file = home.userBin().resolve(executable);
-        Means now = means;
+        Settings now = settings;
         return new Script(
                 file,
                 arguments,
@@ -254,7 +254,7 @@ public final class Scripts {
 
     /** Deletes the oldest userlogs when all together are larger than {@code userlogsize}. */
     public void pruneUserlogs() throws IOException {
-        User user = means.user();
+        User user = settings.user();
         if (user != null) {
             new Userlogs(home).prune(1024L * user.userLogSizeKilobytes());
         }

@@ -15,18 +15,18 @@ public final class ServiceManager {
     private static final System.Logger LOG = System.getLogger(ServiceManager.class.getName());
 
     /** Signs of life in the time after which systemd kills a silent safeadmin. */
-    private static final int SIGNS = 4;
+    private static final int PINGS_PER_TIMEOUT = 4;
 
     private final String socket;
-    private final long patienceMicros;
+    private final long watchdogMicros;
 
     /**
      * @param socket empty when nobody listens
-     * @param patienceMicros after so long without a sign of life systemd kills safeadmin; 0 = never
+     * @param watchdogMicros after so long without a sign of life systemd kills safeadmin; 0 = never
      */
-    ServiceManager(String socket, long patienceMicros) {
+    ServiceManager(String socket, long watchdogMicros) {
         this.socket = socket;
-        this.patienceMicros = patienceMicros;
+        this.watchdogMicros = watchdogMicros;
     }
 
     /** The service manager that started this process; without one, nobody is told anything. */
@@ -46,24 +46,24 @@ public final class ServiceManager {
      * @param check returns when safeadmin can work; while it does not, no sign of life is given
      */
     public void ready(Runnable check) {
-        tell("READY=1");
-        if (!socket.isEmpty() && patienceMicros > 0) {
-            Duration interval = Duration.of(patienceMicros / SIGNS, ChronoUnit.MICROS);
-            new PeriodicTask("watchdog", interval, () -> live(check)).start();
+        send("READY=1");
+        if (!socket.isEmpty() && watchdogMicros > 0) {
+            Duration interval = Duration.of(watchdogMicros / PINGS_PER_TIMEOUT, ChronoUnit.MICROS);
+            new PeriodicTask("watchdog", interval, () -> ping(check)).start();
         }
     }
 
     /** Tells that safeadmin stops the modules, and then ends. */
     public void stopping() {
-        tell("STOPPING=1");
+        send("STOPPING=1");
     }
 
-    private void live(Runnable check) {
+    private void ping(Runnable check) {
         check.run();
-        tell("WATCHDOG=1");
+        send("WATCHDOG=1");
     }
 
-    private void tell(String what) {
+    private void send(String what) {
         if (socket.isEmpty()) {
             return;
         }

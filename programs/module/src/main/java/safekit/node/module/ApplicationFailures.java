@@ -34,7 +34,7 @@ final class ApplicationFailures {
     private final Set<String> failing = new TreeSet<>();
 
     private @Nullable Problem missingProcess;
-    private @Nullable ModuleCommand lastOrder;
+    private @Nullable ModuleCommand lastCommand;
     private List<String> lastRuleResources = List.of();
 
     ApplicationFailures(ModuleParts parts) {
@@ -50,10 +50,10 @@ final class ApplicationFailures {
     }
 
     /** Call this before an order is carried out, which resets the checkers. */
-    void ordered(ModuleCommand order) {
+    void commandReceived(ModuleCommand command) {
         noteCheckers();
-        lastOrder = order;
-        missingProcess = order.isBy(CalledBy.ERRD) ? parts.processes().lastMissing() : null;
+        lastCommand = command;
+        missingProcess = command.isBy(CalledBy.ERRD) ? parts.processes().lastMissing() : null;
     }
 
     void turned(DisplayState shown) {
@@ -68,15 +68,15 @@ final class ApplicationFailures {
     /** Leaves the causes of an automatic stop for safeadmin, which reports them from now on. */
     void ended() {
         var causes = new ArrayList<Problem>();
-        ModuleCommand order = lastOrder;
-        if (order != null && order.counted()) {
+        ModuleCommand command = lastCommand;
+        if (command != null && command.counted()) {
             parts.scripts()
                     .lastFailedStart()
-                    .filter(each -> order.isBy(each.subject().item()))
+                    .filter(each -> command.isBy(each.subject().item()))
                     .ifPresent(causes::add);
             // A checker that merely happened to be down is not to blame.
             failing.retainAll(
-                    order.author().startsWith(ModuleCommand.FROM_RULE)
+                    command.author().startsWith(ModuleCommand.FROM_RULE)
                             ? lastRuleResources
                             : List.of());
             causes.addAll(open());

@@ -24,7 +24,7 @@ final class ClusterMove {
     private boolean reading;
 
     /** Counts the new configurations of the module; each makes what was read before too old. */
-    private int renewed;
+    private int configChanges;
 
     private String obstacle = "";
 
@@ -79,17 +79,17 @@ final class ClusterMove {
             return;
         }
         Collection<String> living = module.living();
-        var missed = new TreeSet<String>();
+        var notReady = new TreeSet<String>();
         for (String node : to.nodes()) {
             if (living.contains(to.before().getOrDefault(node, node))) {
-                missed.add(node);
+                notReady.add(node);
             }
         }
-        missed.removeAll(seen.members());
+        notReady.removeAll(seen.members());
         // Nodes that are not heard just now must meet the others when the network is back.
-        missed.addAll(seen.behind());
-        missed.retainAll(to.nodes());
-        if (missed.isEmpty()) {
+        notReady.addAll(seen.behind());
+        notReady.retainAll(to.nodes());
+        if (notReady.isEmpty()) {
             move(to);
         }
     }
@@ -109,13 +109,13 @@ final class ClusterMove {
             parts.updateSoon();
             parts.journal().write(Message.CLUSTER_USED.line());
         } catch (IOException refused) {
-            tell("" + refused.getMessage());
+            logObstacle("" + refused.getMessage());
         }
     }
 
     /** Takes what another configuration of the module changes. It counts when the module moves. */
     void renew(Next known) {
-        renewed++;
+        configChanges++;
         next = known;
     }
 
@@ -126,7 +126,7 @@ final class ClusterMove {
      */
     void read(Consumer<String> answer) {
         reading = true;
-        int before = renewed;
+        int before = configChanges;
         Threads.start(
                 "reads the cluster",
                 () -> {
@@ -142,12 +142,12 @@ final class ClusterMove {
 
     private void found(@Nullable Next found, String why, int before, Consumer<String> answer) {
         reading = false;
-        next = found == null || before != renewed ? next : found;
-        tell(why);
+        next = found == null || before != configChanges ? next : found;
+        logObstacle(why);
         answer.accept(why);
     }
 
-    private void tell(String why) {
+    private void logObstacle(String why) {
         if (!why.isEmpty() && !why.equals(obstacle)) {
             parts.journal().write(Message.CLUSTER_NOT_USED.line(why));
         }

@@ -24,7 +24,7 @@ abstract class EffectExecutor implements RuleBook.Wanted {
     final ModuleParts parts;
     private final Runnable reboot;
     private final Map<Long, Consumer<String>> replies = new TreeMap<>();
-    private long last;
+    private long lastToken;
 
     /**
      * @param reboot for {@code automatic_reboot}; throws UncheckedIOException if it fails
@@ -41,10 +41,10 @@ abstract class EffectExecutor implements RuleBook.Wanted {
     abstract boolean settled();
 
     /** Whether the state machine would execute this command. */
-    abstract boolean accepts(ModuleCommand order);
+    abstract boolean accepts(ModuleCommand command);
 
     /** Executes or refuses a command. {@link #reply} receives the answer with this token. */
-    abstract void ordered(ModuleCommand order, long token);
+    abstract void commandReceived(ModuleCommand command, long token);
 
     boolean ready() {
         return shown().substate() == Substate.Ready;
@@ -55,33 +55,34 @@ abstract class EffectExecutor implements RuleBook.Wanted {
      *
      * @param answer receives why it was refused; empty when it was accepted
      */
-    void give(ModuleCommand order, Consumer<String> answer) {
-        parts.post(() -> decide(order, answer));
+    void submit(ModuleCommand command, Consumer<String> answer) {
+        parts.post(() -> decide(command, answer));
     }
 
     /** Counts the order only when it is carried out, because one fault may lead to several. */
-    private void decide(ModuleCommand order, Consumer<String> answer) {
-        ModuleCommand executed = accepts(order) ? counted(order) : order;
-        ordered(executed, awaited(answer));
+    private void decide(ModuleCommand command, Consumer<String> answer) {
+        ModuleCommand executed = accepts(command) ? applyLoopLimit(command) : command;
+        commandReceived(executed, registerReply(answer));
     }
 
     /** Counts the order. Returns it, or what is done instead because there were too many. */
-    private ModuleCommand counted(ModuleCommand order) {
-        parts.failures().ordered(order);
-        LoopGate.Passed passed = parts.maxLoop().pass(order);
-        if (!parts.maxLoop().unkept().isEmpty()) {
-            parts.journal().trace(parts.maxLoop().unkept());
+    private ModuleCommand applyLoopLimit(ModuleCommand command) {
+        parts.failures().commandReceived(command);
+        LoopGate.Passed passed = parts.maxLoop().pass(command);
+        if (!parts.maxLoop().storeError().isEmpty()) {
+            parts.journal().trace(parts.maxLoop().storeError());
         }
-        boolean stays = passed.outcome() == LoopCounter.Outcome.REBOOT && !goesDown(order);
-        return stays ? order : passed.order();
+        boolean rebootFailed =
+                passed.outcome() == LoopCounter.Outcome.REBOOT && !tryReboot(command);
+        return rebootFailed ? command : passed.order();
     }
 
     /**
      * Restarts the server because of this order, which the log tells before. Returns false when
      * that fails.
      */
-    private boolean goesDown(ModuleCommand order) {
-        parts.journal().write(order.line());
+    private boolean tryReboot(ModuleCommand command) {
+        parts.journal().write(command.line());
         try {
             reboot.run();
             return true;
@@ -107,7 +108,7 @@ abstract class EffectExecutor implements RuleBook.Wanted {
 
     /** Submits a command that counts for {@code maxloop}, and whose answer nobody awaits. */
     void submitAutomatic(Command command, String author) {
-        give(new ModuleCommand(command, false, author, true, ""), _ -> {});
+        submit(new ModuleCommand(command, false, author, true, ""), _ -> {});
     }
 
     /**
@@ -115,14 +116,16 @@ abstract class EffectExecutor implements RuleBook.Wanted {
      * The latter are dropped while the module is not Ready, for example because of such an order;
      * they will be asked for again.
      */
-    void follow() {
+    void submitPending() {
         if (parts.maintenance().acts() && parts.checkers().takeRestart(ready())) {
             parts.journal().begins();
             submitAutomatic(Command.stopstart, "called by modulecheck");
         }
         MonitoredProcesses processes = parts.processes();
-        for (ModuleCommand order = processes.next(); order != null; order = processes.next()) {
-            ModuleCommand wanted = order;
+        for (ModuleCommand command = processes.next();
+                command != null;
+                command = processes.next()) {
+            ModuleCommand wanted = command;
             parts.post(
                     () -> {
                         if (ready()) {
@@ -133,15 +136,15 @@ abstract class EffectExecutor implements RuleBook.Wanted {
     }
 
     /** Takes a receiver for an answer of the state machine, and returns its number. */
-    long awaited(Consumer<String> answer) {
-        last++;
-        replies.put(last, answer);
-        return last;
+    long registerReply(Consumer<String> answer) {
+        lastToken++;
+        replies.put(lastToken, answer);
+        return lastToken;
     }
 
     /** Passes on an answer of the state machine: why it refuses, or an empty text. */
-    void reply(long number, String error) {
-        Consumer<String> waiting = replies.remove(number);
+    void reply(long token, String error) {
+        Consumer<String> waiting = replies.remove(token);
         if (waiting != null) {
             waiting.accept(error);
         } else if (!error.isEmpty()) {

@@ -97,14 +97,14 @@ final class LightEffectExecutor extends EffectExecutor implements ModuleLoop.Mac
     }
 
     @Override
-    public boolean accepts(ModuleCommand order) {
-        var asked = new Light.Event.CommandReceived(order, 0);
+    public boolean accepts(ModuleCommand command) {
+        var asked = new Light.Event.CommandReceived(command, 0);
         return Light.step(state, asked).effects().contains(new Light.Effect.Reply(0, ""));
     }
 
     @Override
-    public void ordered(ModuleCommand order, long reply) {
-        happened(new Light.Event.CommandReceived(order, reply));
+    public void commandReceived(ModuleCommand command, long reply) {
+        happened(new Light.Event.CommandReceived(command, reply));
     }
 
     private void execute(Light.Effect effect) {
@@ -112,7 +112,7 @@ final class LightEffectExecutor extends EffectExecutor implements ModuleLoop.Mac
             case Light.Effect.Run(long number, Work work) -> {
                 parts.journal().taskFollows();
                 parts.windows().begins(work instanceof Work.Script(var call) ? call.name() : "");
-                parts.tasks().run(number, () -> carryOut(work));
+                parts.tasks().run(number, () -> runTask(work));
             }
             case Light.Effect.KillScript _ -> parts.scripts().kill();
             case Light.Effect.CutOff _ -> cutOff();
@@ -140,7 +140,7 @@ final class LightEffectExecutor extends EffectExecutor implements ModuleLoop.Mac
     }
 
     /** Carries out a step of a transition, on the thread of the {@link TaskRunner}. */
-    private boolean carryOut(Work work) throws IOException {
+    private boolean runTask(Work work) throws IOException {
         switch (work) {
             case Work.Script(var call) -> {
                 return parts.scripts().run(call);
@@ -174,7 +174,7 @@ final class LightEffectExecutor extends EffectExecutor implements ModuleLoop.Mac
             parts.board().set("farm.refused", Long.toString(traffic.refused()), "vipd");
         }
         evaluate();
-        follow();
+        submitPending();
         parts.turned(state.shown(), ScriptTable.Options.FARM);
     }
 

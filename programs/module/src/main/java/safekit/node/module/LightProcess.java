@@ -36,7 +36,7 @@ final class LightProcess implements ModuleProcess {
     private final ModuleStart arguments;
     private final ModuleConfig initialConfig;
     private final @Nullable FarmTraffic traffic;
-    private final LightEffectExecutor edge;
+    private final LightEffectExecutor executor;
     private final ClusterMove cluster;
     private final DifferenceLog differences;
 
@@ -65,7 +65,7 @@ final class LightProcess implements ModuleProcess {
         if (first != null) {
             parts.showEncryption(first.conversation().key() != null);
         }
-        edge = new LightEffectExecutor(parts, loop, config, traffic, reboot);
+        executor = new LightEffectExecutor(parts, loop, config, traffic, reboot);
         long id = first == null ? 0 : first.conversation().identity().cluster();
         ClusterConfig used = first == null ? null : ActiveCluster.read(home.home()).config();
         cluster = new ClusterMove(parts, new InCluster(used), id);
@@ -89,7 +89,7 @@ final class LightProcess implements ModuleProcess {
     @Override
     public void start(ModuleStart start) throws IOException {
         parts.start(start);
-        loop.start(edge, now -> new Light.Event.Started(now, start.order()));
+        loop.start(executor, now -> new Light.Event.Started(now, start.order()));
     }
 
     /**
@@ -110,7 +110,7 @@ final class LightProcess implements ModuleProcess {
 
     @Override
     public EffectExecutor executor() {
-        return edge;
+        return executor;
     }
 
     @Override
@@ -125,12 +125,12 @@ final class LightProcess implements ModuleProcess {
 
     @Override
     public String pulse() {
-        return "- " + edge.state().shown() + (edge.state().ends() ? " ends" : "");
+        return "- " + executor.state().shown() + (executor.state().ends() ? " ends" : "");
     }
 
     @Override
     public void reconfigure(ModuleConfig next) {
-        edge.reconfigure(parts.reconfigure(next));
+        executor.reconfigure(parts.reconfigure(next));
     }
 
     @Override

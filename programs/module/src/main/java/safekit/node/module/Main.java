@@ -40,8 +40,8 @@ import safekit.node.store.StoreListeners;
 public final class Main {
     private static final int BAD_CONFIGURATION = 1;
     private static final int USAGE = 2;
-    private static final int BROKEN = 70;
-    private static final long LAST_WORDS_MILLIS = 500;
+    private static final int INTERNAL_ERROR = 70;
+    private static final long FINAL_FLUSH_MILLIS = 500;
 
     /** The command that started the module reads this line, and a new log must be created first. */
     private static final long START_ERROR_MILLIS = 10_000;
@@ -70,10 +70,10 @@ public final class Main {
         Files.createDirectories(home.userVar());
         long incarnation = arguments.incarnation();
         String holder = ProcessIdentity.own().print() + " " + incarnation;
-        try (ProcessLock alone = ProcessLock.acquire(home.lock(), holder)) {
-            if (alone == null || Incarnations.last(home) > incarnation) {
+        try (ProcessLock processLock = ProcessLock.acquire(home.lock(), holder)) {
+            if (processLock == null || Incarnations.last(home) > incarnation) {
                 errors.println(
-                        alone == null
+                        processLock == null
                                 ? "Error: another process of the module runs: it holds "
                                         + home.lock()
                                 : "Error: a newer process of the module was started");
@@ -88,8 +88,8 @@ public final class Main {
                     (thread, bug) -> lastWords(journal, feed, thread, bug));
             protectFromOomKiller(journal);
             int code = run(arguments, journal, feed, errors);
-            tellEnd(home, incarnation, code, errors);
-            feed.finish(LAST_WORDS_MILLIS);
+            storeExitCode(home, incarnation, code, errors);
+            feed.finish(FINAL_FLUSH_MILLIS);
             System.exit(code);
         }
     }
@@ -107,7 +107,8 @@ public final class Main {
      * Writes the exit code to a file, for a safeadmin that is not the parent of this process. When
      * the disk is full, the parent still gets the exit code.
      */
-    private static void tellEnd(ModuleHome home, long incarnation, int code, PrintStream errors) {
+    private static void storeExitCode(
+            ModuleHome home, long incarnation, int code, PrintStream errors) {
         try {
             ExitCode.write(home, incarnation, code);
         } catch (IOException e) {
@@ -190,10 +191,10 @@ public final class Main {
             System.err.println(trace);
             journal.lastWords(
                     "Internal error in thread " + thread.getName() + ": " + trace,
-                    LAST_WORDS_MILLIS);
+                    FINAL_FLUSH_MILLIS);
             feed.finish(LAST_EVENTS_AFTER_BUG_MILLIS);
         } finally {
-            Runtime.getRuntime().halt(BROKEN);
+            Runtime.getRuntime().halt(INTERNAL_ERROR);
         }
     }
 

@@ -20,17 +20,17 @@ import safekit.node.store.KeptLoopCounter;
 final class MaxLoop {
     private static final String BY = "heart";
 
-    private final KeptLoopCounter kept;
+    private final KeptLoopCounter file;
     private final ResourceBoard board;
     private LoopLimit limit;
     private LoopCounter counter;
-    private String unkept = "";
+    private String storeError = "";
 
-    MaxLoop(KeptLoopCounter kept, Service service, ResourceBoard board) {
-        this.kept = kept;
+    MaxLoop(KeptLoopCounter file, Service service, ResourceBoard board) {
+        this.file = file;
         this.board = board;
         limit = service.loopLimit();
-        counter = kept.read(now());
+        counter = file.read(now());
         board.set("heart.stopstartloop", Long.toString(counter.initEpochSeconds()), BY);
         board.set("heart.maxloop", "false", BY);
     }
@@ -43,14 +43,14 @@ final class MaxLoop {
     /** Counts an automatic order. Returns what becomes of it: above the limit the module stops. */
     LoopGate.Passed pass(ModuleCommand order) {
         LoopGate.Passed passed = LoopGate.pass(order, counter, now(), limit);
-        keep(passed.counter(), passed.outcome());
+        update(passed.counter(), passed.outcome());
         return passed;
     }
 
     /** Does {@code incloop}. Returns false when the count is above the limit. */
     boolean increment() {
         LoopCounter.Counted counted = counter.increment(now(), limit);
-        keep(counted.counter(), counted.outcome());
+        update(counted.counter(), counted.outcome());
         return counted.outcome() == LoopCounter.Outcome.PROCEED;
     }
 
@@ -71,18 +71,18 @@ final class MaxLoop {
 
     /** Does {@code resetloop}. */
     void reset() {
-        keep(LoopCounter.startedAt(now()), LoopCounter.Outcome.PROCEED);
+        update(LoopCounter.startedAt(now()), LoopCounter.Outcome.PROCEED);
     }
 
     /**
      * Why the last count is only in memory; empty when it is on the disk. A full disk must not keep
      * a module from obeying orders.
      */
-    String unkept() {
-        return unkept;
+    String storeError() {
+        return storeError;
     }
 
-    private void keep(LoopCounter next, LoopCounter.Outcome outcome) {
+    private void update(LoopCounter next, LoopCounter.Outcome outcome) {
         board.set(
                 "heart.maxloop",
                 Boolean.toString(outcome == LoopCounter.Outcome.STOP_BY_MAXLOOP),
@@ -92,10 +92,10 @@ final class MaxLoop {
         }
         counter = next;
         try {
-            kept.write(counter);
-            unkept = "";
+            file.write(counter);
+            storeError = "";
         } catch (IOException full) {
-            unkept = "the loop counter cannot be kept: " + full.getMessage();
+            storeError = "the loop counter cannot be kept: " + full.getMessage();
         }
         board.assign("heart.stopstartloop", Long.toString(counter.initEpochSeconds()), BY);
     }

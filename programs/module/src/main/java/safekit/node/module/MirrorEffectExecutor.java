@@ -142,8 +142,8 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
     }
 
     /** Connects the heartbeats. They need this object, so they are opened after it. */
-    void connect(Heartbeats theHeartbeats) {
-        heartbeats = theHeartbeats;
+    void connect(Heartbeats opened) {
+        heartbeats = opened;
     }
 
     /**
@@ -230,7 +230,7 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
             case Effect.Run run -> {
                 parts.journal().taskFollows();
                 parts.windows().begins(run.step() instanceof Task.Script(var c) ? c.name() : "");
-                parts.tasks().run(run.task(), () -> carryOut(run.step()));
+                parts.tasks().run(run.task(), () -> runTask(run.step()));
             }
             case Effect.KillScript _ -> parts.scripts().kill();
             case Effect.AnnounceAddresses _ -> addresses.announceAgain();
@@ -285,7 +285,7 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
     }
 
     /** Carries out a step of a transition, on the thread of the {@link TaskRunner}. */
-    private boolean carryOut(Task step) throws IOException {
+    private boolean runTask(Task step) throws IOException {
         switch (step) {
             case Task.Script(var call) -> {
                 return parts.scripts().run(call);
@@ -328,7 +328,7 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
         problems.replace("networks", StaleState.ofNetworks(module, state, parts.board()::value));
         problems.replace("failover", failovers.problems(module, state, System.nanoTime()));
         evaluate();
-        follow();
+        submitPending();
         parts.turned(state.shown(), ScriptTable.Options.MIRROR);
     }
 
@@ -361,19 +361,19 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
     }
 
     @Override
-    public boolean accepts(ModuleCommand order) {
-        var asked = new Event.CommandReceived(BootClock.nanos(), order, 0);
+    public boolean accepts(ModuleCommand command) {
+        var asked = new Event.CommandReceived(BootClock.nanos(), command, 0);
         return Mirror.step(state, asked).effects().contains(new Effect.Reply(0, ""));
     }
 
     @Override
-    public void ordered(ModuleCommand order, long reply) {
-        happened(new Event.CommandReceived(BootClock.nanos(), order, reply));
+    public void commandReceived(ModuleCommand command, long reply) {
+        happened(new Event.CommandReceived(BootClock.nanos(), command, reply));
     }
 
     /** Takes an administrator's choice how the next resync copies. It answers later. */
     void policy(SyncPolicy.Kind kind, String uid, boolean checked, Consumer<String> answer) {
-        long token = awaited(answer);
+        long token = registerReply(answer);
         loop.raise(now -> new Event.PolicyRequested(now, kind, uid, checked, token));
     }
 

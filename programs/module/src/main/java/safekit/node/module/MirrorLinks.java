@@ -35,7 +35,7 @@ final class MirrorLinks implements ClusterMove.Module {
 
     private final ModuleParts parts;
     private final ModuleLoop<Event> loop;
-    private final MirrorEffectExecutor edge;
+    private final MirrorEffectExecutor executor;
     private final Replication replication;
 
     /** The setup that is in use. */
@@ -53,30 +53,30 @@ final class MirrorLinks implements ClusterMove.Module {
             ModuleSetup setup,
             ModuleParts parts,
             ModuleLoop<Event> loop,
-            MirrorEffectExecutor edge,
+            MirrorEffectExecutor executor,
             Replication replication)
             throws IOException {
         this.setup = setup;
         this.parts = parts;
         this.loop = loop;
-        this.edge = edge;
+        this.executor = executor;
         this.replication = replication;
         heartbeats =
                 Heartbeats.open(
                         setup.identity(), setup.key(), setup.routes(), 0, new FromHeartbeats());
-        edge.connect(heartbeats);
+        executor.connect(heartbeats);
         if (!heartbeats.anyOpen()) {
             throw new IOException("no heartbeat can use its local address: " + setup.routes());
         }
         parts.showEncryption(setup.key() != null);
-        edge.arbiter().use(setup);
-        edge.fencing().use(setup);
+        executor.arbiter().use(setup);
+        executor.fencing().use(setup);
     }
 
     void close() {
         heartbeats.close();
-        edge.arbiter().close();
-        edge.fencing().close();
+        executor.arbiter().close();
+        executor.fencing().close();
     }
 
     /** The silence after which the peer counts as lost. */
@@ -93,16 +93,16 @@ final class MirrorLinks implements ClusterMove.Module {
     }
 
     private ClusterMove.Next move(ModuleSetup next, Replication.Move stream) {
-        var speaks = new AtomicBoolean();
+        var heartbeatsMoved = new AtomicBoolean();
         return new ClusterMove.Next(
                 next.identity().cluster(),
                 List.of(next.nodeName(), next.peerName()),
                 ClusterChange.of(setup.cluster(), next.cluster()).staying(),
                 () -> {
                     // When the stream cannot change, the nodes must still hear each other.
-                    if (!speaks.get()) {
-                        speak(next);
-                        speaks.set(true);
+                    if (!heartbeatsMoved.get()) {
+                        moveHeartbeats(next);
+                        heartbeatsMoved.set(true);
                     }
                     stream.make();
                 });
@@ -122,14 +122,14 @@ final class MirrorLinks implements ClusterMove.Module {
         return next;
     }
 
-    private void speak(ModuleSetup next) throws IOException {
+    private void moveHeartbeats(ModuleSetup next) throws IOException {
         heartbeats = heartbeats.move(next.identity(), next.key(), next.routes());
-        edge.connect(heartbeats);
+        executor.connect(heartbeats);
         loop.pulse(next.settings().pulseNanos());
         // The state machine must know of a new arbiter before that arbiter's first answer.
         loop.raise(now -> new Event.HeartbeatsChanged(now, next.settings().heartbeats()));
-        edge.arbiter().use(next);
-        edge.fencing().use(next);
+        executor.arbiter().use(next);
+        executor.fencing().use(next);
         loop.raise(now -> new Event.NodesRenamed(now, next.nodeName(), next.peerName()));
         for (String ident : setup.settings().lanIdents()) {
             if (!next.settings().lanIdents().contains(ident)) {
@@ -143,7 +143,7 @@ final class MirrorLinks implements ClusterMove.Module {
 
     @Override
     public List<String> living() {
-        return edge.state().hearsPeer() ? List.of(setup.peerName()) : List.of();
+        return executor.state().hearsPeer() ? List.of(setup.peerName()) : List.of();
     }
 
     // ---- another configuration of the module
@@ -164,17 +164,17 @@ final class MirrorLinks implements ClusterMove.Module {
                                         + " now. Bring %1$s back first; safekit status -m %2$s shows other options")
                                 .formatted(setup.peerName(), setup.home().name()));
             }
-            if (edge.state().peerRuns()) {
+            if (executor.state().peerRuns()) {
                 requireSafeWhileBothRun(next);
             }
             if (isMove(next)) {
                 cluster.renew(move(next, stream));
             } else if (!isSame(next)) {
                 stream.make();
-                speak(next);
+                moveHeartbeats(next);
             } else {
                 // A wrong fence device can be corrected even while the node waits for it.
-                edge.fencing().use(next);
+                executor.fencing().use(next);
             }
         };
     }
@@ -192,7 +192,7 @@ final class MirrorLinks implements ClusterMove.Module {
      * that decision.
      */
     private boolean needsProtection() {
-        MirrorState state = edge.state();
+        MirrorState state = executor.state();
         return switch (state.phase()) {
             case PRIMARY, SECONDARY, SWITCHING_OVER, ACCEPTING_SWITCHOVER ->
                     state.missesHeartbeats();
@@ -220,7 +220,7 @@ final class MirrorLinks implements ClusterMove.Module {
                                 && (!isMove(next) || next.hasOwnKey() || setup.hasOwnKey()),
                         !then.shortestPulse().equals(now.shortestPulse())
                                 || !then.longestTimeout().equals(now.longestTimeout()),
-                        setup.routes().stream().anyMatch(route -> isHeardThen(route, next)));
+                        setup.routes().stream().anyMatch(route -> survivesChange(route, next)));
         if (!reasons.isEmpty()) {
             String why = reasons.getFirst() + ", which can be while the module is ALONE only. ";
             throw new IOException(why + withoutSecondary());
@@ -229,7 +229,7 @@ final class MirrorLinks implements ClusterMove.Module {
 
     /** How to apply a configuration while the secondary is stopped. Both nodes say the same. */
     private String withoutSecondary() {
-        boolean primary = edge.state().serving();
+        boolean primary = executor.state().serving();
         return ("The application keeps running if you stop only the secondary:\n    safekit -H %2$s"
                         + " stop -m %3$s && safekit -H %2$s waitstop -m %3$s && safekit -H %1$s,%2$s"
                         + " -E %3$s && safekit -H %2$s start -m %3$s")
@@ -243,8 +243,8 @@ final class MirrorLinks implements ClusterMove.Module {
      * Whether this heartbeat works now and also after the change. In another cluster all nodes get
      * other addresses at the same time.
      */
-    private boolean isHeardThen(Route now, ModuleSetup next) {
-        return edge.state().hearsOn(now.ident())
+    private boolean survivesChange(Route now, ModuleSetup next) {
+        return executor.state().hearsOn(now.ident())
                 && next.routes().stream()
                         .anyMatch(
                                 then ->
@@ -258,12 +258,14 @@ final class MirrorLinks implements ClusterMove.Module {
         @Override
         public void heard(String ident, Heartbeat heartbeat) {
             loop.raiseIfRoom(
-                    now -> new Event.HeartbeatReceived(now, edge.state().lan(ident), heartbeat));
+                    now ->
+                            new Event.HeartbeatReceived(
+                                    now, executor.state().lan(ident), heartbeat));
         }
 
         @Override
         public void told(ResourcesCodec.Told news) {
-            loop.postIfRoom(() -> edge.told(news)); // It is sent again, so it may be lost.
+            loop.postIfRoom(() -> executor.told(news)); // It is sent again, so it may be lost.
         }
 
         @Override
@@ -279,17 +281,17 @@ final class MirrorLinks implements ClusterMove.Module {
 
         @Override
         public void notUnderstood(Refusal refusal) {
-            unheard(setup.explainRefusedPeer(refusal));
+            heartbeatRejected(setup.explainRefusedPeer(refusal));
         }
 
         @Override
         public void sharesRivalKey(long incarnation, RivalKey key) {
-            edge.rivalKey().heard(incarnation, key);
+            executor.rivalKey().heard(incarnation, key);
         }
 
         @Override
         public RivalKey rivalKey() {
-            return edge.rivalKey().key();
+            return executor.rivalKey().key();
         }
 
         @Override
@@ -299,7 +301,7 @@ final class MirrorLinks implements ClusterMove.Module {
 
         @Override
         public void localAddress(String ident, boolean present) {
-            loop.post(() -> tellAddress(LOCAL_ADDRESS + ident, present));
+            loop.post(() -> localAddressChanged(LOCAL_ADDRESS + ident, present));
         }
     }
 
@@ -307,18 +309,18 @@ final class MirrorLinks implements ClusterMove.Module {
     void seen(ClusterSeen cluster) {
         difference = cluster.differences().getOrDefault(setup.peerName(), "");
         if (!difference.isEmpty()) {
-            unheard(difference);
+            heartbeatRejected(difference);
         }
     }
 
-    private void unheard(String why) {
+    private void heartbeatRejected(String why) {
         // safeadmin compared the nodes and names the one that must change.
         String known = difference;
         String told = known.isEmpty() ? why : known;
         loop.raiseIfRoom(now -> new Event.HeartbeatRejected(now, told));
     }
 
-    private void tellAddress(String resource, boolean present) {
+    private void localAddressChanged(String resource, boolean present) {
         String value = present ? Resources.UP : Resources.DOWN;
         boolean first = parts.board().value(resource).isEmpty();
         if (parts.board().set(resource, value, "heart") && !(first && present)) {

@@ -34,7 +34,7 @@ final class MirrorProcess implements ModuleProcess {
     private final ModuleParts parts;
     private final GenerationFile generation;
     private final Replication replication;
-    private final MirrorEffectExecutor edge;
+    private final MirrorEffectExecutor executor;
     private final ClusterMove cluster;
     private final MirrorRequests requests;
     private final MirrorLinks links;
@@ -70,13 +70,13 @@ final class MirrorProcess implements ModuleProcess {
         parts.missedOnlyIf(() -> !addresses.restores());
         generation = GenerationFile.open(setup.home().generationSlots(), setup.directories());
         replication = dataPlane.open(generation::generation);
-        edge =
+        executor =
                 new MirrorEffectExecutor(
                         setup, parts, loop, generation, replication, addresses, reboot);
-        links = new MirrorLinks(setup, parts, loop, edge, replication);
+        links = new MirrorLinks(setup, parts, loop, executor, replication);
         cluster = new ClusterMove(parts, links, setup.identity().cluster());
         differences = new DifferenceLog(journal);
-        requests = new MirrorRequests(edge, replication, parts, loop);
+        requests = new MirrorRequests(executor, replication, parts, loop);
     }
 
     @Override
@@ -92,7 +92,7 @@ final class MirrorProcess implements ModuleProcess {
         long bootId = BootId.read();
         boolean anchorHolds = replication.anchorHolds(generation.generation());
         loop.start(
-                edge,
+                executor,
                 now ->
                         new Event.Started(
                                 now,
@@ -131,12 +131,12 @@ final class MirrorProcess implements ModuleProcess {
 
     @Override
     public EffectExecutor executor() {
-        return edge;
+        return executor;
     }
 
     @Override
     public void seen(ClusterSeen seen) {
-        edge.sync().clusterSeen(seen.others());
+        executor.sync().clusterSeen(seen.others());
         cluster.seen(seen);
         links.seen(seen);
         differences.seen(seen.warnings(), System.nanoTime());
@@ -144,7 +144,7 @@ final class MirrorProcess implements ModuleProcess {
 
     @Override
     public String pulse() {
-        MirrorState state = edge.state();
+        MirrorState state = executor.state();
         return "%s %s %s %d %s%s"
                 .formatted(
                         state.phase().label(),
@@ -157,7 +157,7 @@ final class MirrorProcess implements ModuleProcess {
 
     @Override
     public Condition condition() {
-        MirrorState state = edge.state();
+        MirrorState state = executor.state();
         ResourceBoard board = parts.board();
         String percent = board.value("rfs.rei_progress");
         // 100% is left over from the previous resync.
@@ -174,8 +174,8 @@ final class MirrorProcess implements ModuleProcess {
                                 ? DiskProblems.RULE
                                 : state.waitsFor())
                 .withObstacle(state.obstacle())
-                .withCommit(edge.commitState())
-                .withProtection(edge.protectionState());
+                .withCommit(executor.commitState())
+                .withProtection(executor.protectionState());
     }
 
     @Override
@@ -186,7 +186,7 @@ final class MirrorProcess implements ModuleProcess {
     @Override
     public void reconfigure(ModuleConfig next) {
         ModuleConfig taken = parts.reconfigure(next);
-        edge.reconfigure(taken, Witnesses.of(taken.checkers(), links.timeout()));
+        executor.reconfigure(taken, Witnesses.of(taken.checkers(), links.timeout()));
         if (taken.rfs() != null) {
             replication.tune(taken.rfs());
         }
@@ -233,7 +233,7 @@ final class MirrorProcess implements ModuleProcess {
             loop.post(
                     () -> {
                         parts.journal().write(Message.PRINT_EVENT.line(why).from("heart"));
-                        edge.submitAutomatic(Command.stopstart, "called by nfsadmin");
+                        executor.submitAutomatic(Command.stopstart, "called by nfsadmin");
                     });
         }
     }

@@ -23,18 +23,18 @@ import safekit.node.order.BackupWords;
  * its failover.
  */
 final class MirrorRequests {
-    private final MirrorEffectExecutor edge;
+    private final MirrorEffectExecutor executor;
     private final Replication replication;
     private final ModuleParts parts;
     private final ModuleLoop<Event> loop;
     private volatile @Nullable BackupCommand backup;
 
     MirrorRequests(
-            MirrorEffectExecutor edge,
+            MirrorEffectExecutor executor,
             Replication replication,
             ModuleParts parts,
             ModuleLoop<Event> loop) {
-        this.edge = edge;
+        this.executor = executor;
         this.replication = replication;
         this.parts = parts;
         this.loop = loop;
@@ -53,7 +53,7 @@ final class MirrorRequests {
     }
 
     private Answer beginBackup(BackupWords.Begin request) {
-        String obstacle = TakeoverForecast.backupObstacle(edge.state());
+        String obstacle = TakeoverForecast.backupObstacle(executor.state());
         if (!obstacle.isEmpty()) {
             return Answer.error(obstacle);
         }
@@ -67,7 +67,7 @@ final class MirrorRequests {
                                 "the backup",
                                 () -> Objects.requireNonNull(backup).problems(parts.home().name()));
             }
-            Threads.start("backup", () -> command.watch(edge::state));
+            Threads.start("backup", () -> command.watch(executor::state));
             parts.problems().refreshSoon();
             return Answer.ok("");
         } catch (IOException refused) {
@@ -93,7 +93,7 @@ final class MirrorRequests {
     /** Begins to find the answer to a {@link DataQuestion}. {@link #page} returns it. */
     private Answer data(List<String> words) {
         var question = DataQuestion.valueOf(word(words, 1));
-        String shown = edge.state().shown().state().name();
+        String shown = executor.state().shown().state().name();
         String wanted = question == DataQuestion.RFSVERIFY ? "SECOND" : "ALONE";
         if (!shown.equals(wanted)) {
             return Answer.error("this works on %s, the module is %s".formatted(wanted, shown));
@@ -116,7 +116,7 @@ final class MirrorRequests {
      * the name of the backup, and 1 when the backup is checked.
      */
     private void policy(List<String> words, Consumer<Answer> answer) {
-        edge.policy(
+        executor.policy(
                 SyncPolicy.Kind.valueOf(word(words, 1)),
                 word(words, 2),
                 word(words, 3).equals("1"),

@@ -33,7 +33,7 @@ final class PeerHardware {
     private static final System.Logger LOG = System.getLogger(PeerHardware.class.getName());
 
     /** So many addresses fit into the text of one resource. */
-    private static final int TOGETHER = 10;
+    private static final int PER_RESOURCE = 10;
 
     private final Throttle readThrottle = new Throttle(Duration.ofSeconds(10));
     private final Throttle sendThrottle = new Throttle(Duration.ofSeconds(1));
@@ -80,16 +80,16 @@ final class PeerHardware {
      * cards can have a virtual address.
      */
     static Map<String, String> resources(Interfaces interfaces) {
-        List<String> cards =
+        List<String> macs =
                 interfaces.all().stream()
                         .filter(link -> link.ethernet() && !link.addresses().isEmpty())
                         .map(link -> link.mac().toString())
                         .distinct()
                         .toList();
         var resources = new TreeMap<String, String>();
-        for (int at = 0; at < cards.size(); at += TOGETHER) {
-            int end = Math.min(cards.size(), at + TOGETHER);
-            resources.put(RESOURCE + at / TOGETHER, String.join(" ", cards.subList(at, end)));
+        for (int at = 0; at < macs.size(); at += PER_RESOURCE) {
+            int end = Math.min(macs.size(), at + PER_RESOURCE);
+            resources.put(RESOURCE + at / PER_RESOURCE, String.join(" ", macs.subList(at, end)));
         }
         return resources;
     }
@@ -99,9 +99,9 @@ final class PeerHardware {
      * need them for a takeover.
      */
     void heard(ResourcesCodec.Told news) {
-        var told = new TreeMap<>(news.resources());
-        told.keySet().removeIf(name -> !name.startsWith(RESOURCE));
-        if (told.isEmpty()) {
+        var received = new TreeMap<>(news.resources());
+        received.keySet().removeIf(name -> !name.startsWith(RESOURCE));
+        if (received.isEmpty()) {
             return;
         }
         Map<String, String> before = new TreeMap<>(known);
@@ -109,14 +109,14 @@ final class PeerHardware {
             incarnation = news.incarnation();
             known.clear();
         }
-        known.putAll(told);
+        known.putAll(received);
         if (!known.equals(before)) {
             newest = String.join(" ", known.values()) + "\n";
-            Threads.start("peer's hardware", this::keep);
+            Threads.start("peer's hardware", this::store);
         }
     }
 
-    private synchronized void keep() {
+    private synchronized void store() {
         try {
             DurableFile.write(file, newest);
         } catch (IOException e) {

@@ -14,13 +14,13 @@ import safekit.core.protocol.wire.ResourcesCodec;
  * it.
  */
 final class PeerResources {
-    private static final long EVERY_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long RESEND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final RuleSet rules;
     private final Consumer<Map<String, String>> sender;
     private final Map<String, String> known = new TreeMap<>();
-    private Map<String, String> told = Map.of();
-    private long toldAt;
+    private Map<String, String> sent = Map.of();
+    private long sentAt;
     private long incarnation;
 
     PeerResources(RuleSet rules, Consumer<Map<String, String>> sender) {
@@ -33,12 +33,12 @@ final class PeerResources {
      * second.
      */
     void tell(Resources mine, long nowNanos) {
-        Map<String, String> asked = new TreeMap<>(told);
+        Map<String, String> asked = new TreeMap<>(sent);
         asked.replaceAll((_, _) -> Resources.UNKNOWN); // Resources that are gone have no value.
         asked.putAll(rules.askedOfPeer(mine));
-        if (!asked.isEmpty() && (!asked.equals(told) || nowNanos - toldAt >= EVERY_NANOS)) {
-            told = asked;
-            toldAt = nowNanos;
+        if (!asked.isEmpty() && (!asked.equals(sent) || nowNanos - sentAt >= RESEND_NANOS)) {
+            sent = asked;
+            sentAt = nowNanos;
             sender.accept(asked);
         }
     }

@@ -31,7 +31,7 @@ import safekit.node.store.UserSetting;
  * answer, so an answer also shows that the thread lives.
  */
 final class Requests {
-    private static final long PATIENCE_MILLIS = 30_000;
+    private static final long TIMEOUT_MILLIS = 30_000;
 
     private final ModuleProcess module;
     private final ModuleParts parts;
@@ -69,10 +69,12 @@ final class Requests {
             parts.problems().refresh();
             return Answer.ok("");
         }
-        return words.equals(List.of("config")) ? config() : decided(answer -> act(words, answer));
+        return words.equals(List.of("config"))
+                ? config()
+                : inEventLoop(answer -> act(words, answer));
     }
 
-    private Answer decided(Consumer<CompletableFuture<Answer>> action) {
+    private Answer inEventLoop(Consumer<CompletableFuture<Answer>> action) {
         var answer = new CompletableFuture<Answer>();
         parts.post(() -> action.accept(answer));
         return Interrupts.orElse(() -> await(answer), Answer.error("the module ends"));
@@ -80,7 +82,7 @@ final class Requests {
 
     private static Answer await(CompletableFuture<Answer> answer) throws InterruptedException {
         try {
-            return answer.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+            return answer.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             return Answer.error("the module does not answer");
         } catch (ExecutionException e) {
@@ -97,7 +99,7 @@ final class Requests {
                     if (words.size() > 1) { // Commands ask too, and know nothing of the cluster.
                         module.seen(ClusterSeen.of(words));
                     }
-                    answer.complete(Answer.ok(signOfLife()));
+                    answer.complete(Answer.ok(pulseReply()));
                 }
                 case "cluster" -> module.cluster().read(why -> answer.complete(Answer.of(why)));
                 case "state" -> answer.complete(Answer.ok(parts.board().print()));
@@ -121,7 +123,7 @@ final class Requests {
     }
 
     /** A line with the state, a line with the condition, and a line for each open problem. */
-    private String signOfLife() {
+    private String pulseReply() {
         var text = new StringBuilder(module.pulse());
         text.append(" cluster=").append(Long.toHexString(module.cluster().reach()));
         text.append(" epoch=").append(parts.windows().startEpoch()).append('\n');
@@ -146,7 +148,7 @@ final class Requests {
 
     private void order(List<String> words, CompletableFuture<Answer> answer) {
         ModuleCommand order = ModuleCommandCodec.read(words);
-        module.executor().give(order, error -> answer.complete(Answer.of(error)));
+        module.executor().submit(order, error -> answer.complete(Answer.of(error)));
     }
 
     /** The answer to a question for the value of a resource. */
@@ -161,13 +163,15 @@ final class Requests {
         String name = word(words, 1);
         String value = word(words, 2);
         String identity = word(words, 3);
-        String told = word(words, 4);
+        String logOption = word(words, 4);
         if (!ResourceLimit.admits(parts.board().snapshot().local().keySet(), name)) {
             return Answer.error(ResourceLimit.refusal(parts.home().name()));
         }
         parts.board().assign(name, value, identity);
         module.assigned(name, value);
-        boolean log = told.equals("yes") || (told.equals("default") && ResourceBoard.told(name));
+        boolean log =
+                logOption.equals("yes")
+                        || (logOption.equals("default") && ResourceBoard.isLoggedByDefault(name));
         if (log) {
             boolean checked = value.equals(Resources.UP) || value.equals(Resources.DOWN);
             parts.journal()
@@ -192,7 +196,7 @@ final class Requests {
         try {
             ModuleConfig next = ActiveConfig.complete(parts.home());
             Replication.Move links = module.links();
-            return decided(answer -> answer.complete(applyConfiguration(next, links)));
+            return inEventLoop(answer -> answer.complete(applyConfiguration(next, links)));
         } catch (IOException unusable) {
             return Answer.error(String.valueOf(unusable.getMessage()));
         }
@@ -275,7 +279,7 @@ final class Requests {
                             throw new IllegalArgumentException(
                                     "expected inc, reset or check, found: " + action);
                 };
-        String unkept = parts.maxLoop().unkept();
-        return unkept.isEmpty() ? new Answer(1, "", good ? 0 : 1) : Answer.error(unkept);
+        String storeError = parts.maxLoop().storeError();
+        return storeError.isEmpty() ? new Answer(1, "", good ? 0 : 1) : Answer.error(storeError);
     }
 }

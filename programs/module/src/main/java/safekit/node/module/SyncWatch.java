@@ -29,12 +29,12 @@ final class SyncWatch {
     private static final String SYNCED = "rfs.synced";
     private static final String CHECKER = "syncedcheck";
     private static final String LAST = "lastSync";
-    private static final long KEEP_EVERY_MILLIS = 20_000;
+    private static final long STORE_INTERVAL_MILLIS = 20_000;
 
     /**
      * When the clock jumps forward by more minutes than this, no synchronization is made up for.
      */
-    private static final long MINUTES_LOOKED_AT = 180;
+    private static final long MAX_CATCH_UP_MINUTES = 180;
 
     private final long deltaMillis;
     private final @Nullable CronSchedule schedule;
@@ -42,7 +42,7 @@ final class SyncWatch {
     private final ResourceBoard board;
     private final Journal journal;
     private long lastSync;
-    private long keptSync;
+    private long storedSync;
     private long minute = -1;
     private boolean wasSynced;
 
@@ -55,7 +55,7 @@ final class SyncWatch {
         String line = rfs == null ? "" : rfs.resync().syncAt();
         schedule = line.isEmpty() ? null : CronSchedule.parse(line);
         lastSync = kept.number(LAST, 0);
-        keptSync = lastSync;
+        storedSync = lastSync;
     }
 
     /** Whether the configuration has {@code syncdelta}, so that old data may not serve alone. */
@@ -87,8 +87,8 @@ final class SyncWatch {
         }
         boolean left = wasSynced && !synced;
         wasSynced = synced;
-        if (left || lastSync - keptSync >= KEEP_EVERY_MILLIS) {
-            keep();
+        if (left || lastSync - storedSync >= STORE_INTERVAL_MILLIS) {
+            store();
         }
         long age = nowMillis - lastSync;
         boolean recent = lastSync > 0 && age >= 0 && age < deltaMillis;
@@ -102,8 +102,8 @@ final class SyncWatch {
      * Stores the date of the last synchronization. When the disk is full, the module goes on; after
      * a restart the date is then older, and the data counts as older than it is.
      */
-    private void keep() {
-        keptSync = lastSync; // Before the attempt, so that not every turn tries again.
+    private void store() {
+        storedSync = lastSync; // Before the attempt, so that not every turn tries again.
         try {
             kept.put(Map.of(LAST, Long.toString(lastSync)));
         } catch (IOException full) {
@@ -121,7 +121,7 @@ final class SyncWatch {
             return false;
         }
         long current = Math.floorDiv(now.toEpochSecond(ZoneOffset.UTC), 60);
-        long from = minute < 0 || current - minute > MINUTES_LOOKED_AT ? current - 1 : minute;
+        long from = minute < 0 || current - minute > MAX_CATCH_UP_MINUTES ? current - 1 : minute;
         boolean first = minute < 0;
         minute = Math.max(minute, current);
         for (long each = from + 1; each <= current && !first; each++) {

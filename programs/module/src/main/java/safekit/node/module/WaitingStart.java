@@ -24,7 +24,7 @@ import safekit.node.store.ResourceStore;
  * reason, and begins as soon as it can. Meanwhile only its answers to safeadmin work.
  */
 final class WaitingStart {
-    private static final long AGAIN_MILLIS = 500;
+    private static final long RETRY_MILLIS = 500;
     private static final DisplayState WAIT = new DisplayState(ModuleState.WAIT, Substate.NotReady);
     private static final DisplayState STOP = new DisplayState(ModuleState.STOP, Substate.NotReady);
 
@@ -40,7 +40,7 @@ final class WaitingStart {
 
     /** Begins a module. */
     @FunctionalInterface
-    interface Beginning {
+    interface Starter {
         /**
          * Begins the module. Fails with {@link StartDeferredException} when that can be tried
          * again.
@@ -50,13 +50,13 @@ final class WaitingStart {
 
     /** Begins the module as soon as it can. Returns null when it was stopped before. */
     static @Nullable ModuleProcess await(
-            ModuleStart start, Journal journal, ModuleFeed feed, Beginning beginning)
+            ModuleStart start, Journal journal, ModuleFeed feed, Starter starter)
             throws IOException, InterruptedException {
         while (true) {
             try {
-                return beginning.begin();
+                return starter.begin();
             } catch (StartDeferredException obstacle) {
-                if (!passes(start, journal, feed, obstacle)) {
+                if (!awaitReady(start, journal, feed, obstacle)) {
                     return null;
                 }
             }
@@ -64,31 +64,31 @@ final class WaitingStart {
     }
 
     /** Waits until the module can begin. Returns false when it was stopped. */
-    private static boolean passes(
+    private static boolean awaitReady(
             ModuleStart start, Journal journal, ModuleFeed feed, StartDeferredException obstacle)
             throws IOException, InterruptedException {
         try (var store = new ResourceStore(start.module().resources())) {
             store.clear();
             var waiting = new WaitingStart(journal, store);
-            waiting.shows(WAIT);
-            waiting.tell(obstacle);
+            waiting.setState(WAIT);
+            waiting.logReason(obstacle);
             try (var _ = ModuleSocket.open(start.module().socket(), feed, waiting::answer)) {
-                boolean passes = waiting.passes(start);
-                if (!passes) {
-                    waiting.shows(STOP);
+                boolean ready = waiting.awaitReady(start);
+                if (!ready) {
+                    waiting.setState(STOP);
                 }
-                return passes;
+                return ready;
             }
         }
     }
 
-    private boolean passes(ModuleStart start) throws InterruptedException {
-        while (!stopped.await(AGAIN_MILLIS, TimeUnit.MILLISECONDS)) {
+    private boolean awaitReady(ModuleStart start) throws InterruptedException {
+        while (!stopped.await(RETRY_MILLIS, TimeUnit.MILLISECONDS)) {
             try {
                 ActiveCluster.check(start.module(), start.moduleId(), start.nodeName());
                 return true;
             } catch (StartDeferredException obstacle) {
-                tell(obstacle);
+                logReason(obstacle);
             } catch (IOException other) {
                 return true; // The next attempt to begin tells this reason.
             }
@@ -96,12 +96,12 @@ final class WaitingStart {
         return false;
     }
 
-    private void shows(DisplayState state) {
+    private void setState(DisplayState state) {
         board.set("state.local", state.toString(), "heart");
         journal.write(Message.LOCAL_STATE.line(state), 0);
     }
 
-    private void tell(StartDeferredException obstacle) {
+    private void logReason(StartDeferredException obstacle) {
         String now = String.valueOf(obstacle.getMessage());
         if (!now.equals(reason)) {
             journal.write(Message.START_WAITS.line(now), 0);

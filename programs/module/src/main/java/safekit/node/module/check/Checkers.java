@@ -23,7 +23,7 @@ public final class Checkers implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private final Results results;
-    private final Executor deciding;
+    private final Executor eventLoop;
     private final String application;
     private final Programs programs;
     private final List<Entry> entries = new ArrayList<>();
@@ -65,18 +65,18 @@ public final class Checkers implements AutoCloseable {
      * Begins no checker before a window opens.
      *
      * @param application the class that is active while the application runs: prim, or both
-     * @param deciding runs tasks on the thread that decides
+     * @param eventLoop runs tasks on the thread that decides
      */
     public Checkers(
             List<Checker> checkers,
             String application,
             Programs programs,
             Results results,
-            Executor deciding) {
+            Executor eventLoop) {
         this.application = application;
         this.programs = programs;
         this.results = results;
-        this.deciding = deciding;
+        this.eventLoop = eventLoop;
         checkers.forEach(this::add);
     }
 
@@ -131,7 +131,7 @@ public final class Checkers implements AutoCloseable {
                             custom,
                             programs,
                             (window, byItself) ->
-                                    deciding.execute(() -> gone(custom, window, byItself)),
+                                    eventLoop.execute(() -> programEnded(custom, window, byItself)),
                             ended.remove(custom.resource()));
         };
     }
@@ -141,7 +141,8 @@ public final class Checkers implements AutoCloseable {
                 checker.resource(),
                 interval,
                 Probe.of(checker, programs.authorities()),
-                (window, answer) -> deciding.execute(() -> came(checker, window, answer)));
+                (window, answer) ->
+                        eventLoop.execute(() -> probeAnswered(checker, window, answer)));
     }
 
     /**
@@ -188,7 +189,7 @@ public final class Checkers implements AutoCloseable {
      * Sets the checker's resource by a probe's answer, unless the window in which the probe asked
      * is over.
      */
-    private void came(Checker checker, long window, Probe.Answer answer) {
+    private void probeAnswered(Checker checker, long window, Probe.Answer answer) {
         for (Entry entry : entriesOf(checker)) {
             if (entry.window == window) {
                 if (!answer.good()) {
@@ -207,11 +208,11 @@ public final class Checkers implements AutoCloseable {
      * Updates the resource of a custom checker whose program has ended. The program may have set it
      * until then.
      */
-    private void gone(Checker custom, long window, boolean byItself) {
+    private void programEnded(Checker custom, long window, boolean byItself) {
         if (!isOwned(custom.resource())) {
             results.remove(custom.resource());
         } else if (byItself) {
-            came(custom, window, Probe.DOWN);
+            probeAnswered(custom, window, Probe.DOWN);
         } else {
             set(custom, Resources.INIT);
         }

@@ -16,11 +16,11 @@ import safekit.linux.process.ScriptRunner;
  * Thread-safe.
  */
 final class CustomProgram implements CheckerTask {
-    private static final long TO_DIE_MILLIS = TimeUnit.SECONDS.toMillis(5);
+    private static final long KILL_TIMEOUT_MILLIS = TimeUnit.SECONDS.toMillis(5);
 
     private final Checker.Custom checker;
     private final Programs programs;
-    private final Gone gone;
+    private final ExitListener listener;
     private @Nullable CheckerTask before;
     private @Nullable Thread thread;
     private long window;
@@ -28,7 +28,7 @@ final class CustomProgram implements CheckerTask {
     private boolean closed;
 
     /** Is told when the program of a window has ended, before the next one starts. */
-    interface Gone {
+    interface ExitListener {
         /**
          * @param byItself whether it ended while its window was open, or could not be started
          */
@@ -40,11 +40,14 @@ final class CustomProgram implements CheckerTask {
      *     starts
      */
     CustomProgram(
-            Checker.Custom checker, Programs programs, Gone gone, @Nullable CheckerTask before) {
+            Checker.Custom checker,
+            Programs programs,
+            ExitListener listener,
+            @Nullable CheckerTask before) {
         this.before = before;
         this.checker = checker;
         this.programs = programs;
-        this.gone = gone;
+        this.listener = listener;
     }
 
     @Override
@@ -75,7 +78,7 @@ final class CustomProgram implements CheckerTask {
             last = thread;
         }
         if (last != null) {
-            Interrupts.run(() -> last.join(TO_DIE_MILLIS));
+            Interrupts.run(() -> last.join(KILL_TIMEOUT_MILLIS));
         }
     }
 
@@ -115,7 +118,7 @@ final class CustomProgram implements CheckerTask {
         } else if (how.equals(new ScriptEnd.Killed(true))) {
             programs.log(Message.CHECKER_KILLED.line(checker.exec(), checker.resource()));
         }
-        gone.ended(in, byItself);
+        listener.ended(in, byItself);
     }
 
     private synchronized void ended(ScriptEnd how) {

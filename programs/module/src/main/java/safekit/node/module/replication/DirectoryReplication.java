@@ -109,7 +109,7 @@ public final class DirectoryReplication implements Replication {
                         served,
                         event -> raise(events, event),
                         BootClock::nanos,
-                        new Lines());
+                        new ResyncLog());
     }
 
     private void raise(Events events, Event event) {
@@ -150,7 +150,7 @@ public final class DirectoryReplication implements Replication {
             }
             case Effect.Receive(long session, Overwriting overwriting) -> {
                 protection();
-                beginsToReceive(overwriting.plan());
+                logResyncStart(overwriting.plan());
                 to.receive(session, generation.get(), quarantines.forResync(overwriting, added()));
             }
             case Effect.Lead(long session) -> to.lead(session);
@@ -196,7 +196,7 @@ public final class DirectoryReplication implements Replication {
     }
 
     /** Writes to the log how the resync copies, and which directories. */
-    private void beginsToReceive(GenerationComparison.Copy copy) {
+    private void logResyncStart(GenerationComparison.Copy copy) {
         policy =
                 switch (plan(copy)) {
                     case EVERYTHING -> "full";
@@ -291,10 +291,10 @@ public final class DirectoryReplication implements Replication {
         probe.awaitFirstRound();
         warnOfUsers();
         for (int i = 0; i < directories; i++) {
-            for (String way : rfs.directories().get(i).mustExist()) {
-                if (!served.exists(i, way)) {
+            for (String relative : rfs.directories().get(i).mustExist()) {
+                if (!served.exists(i, relative)) {
                     throw new IOException(
-                            "%s/%s does not exist (tocheck)".formatted(served.path(i), way));
+                            "%s/%s does not exist (tocheck)".formatted(served.path(i), relative));
                 }
             }
         }
@@ -431,7 +431,7 @@ public final class DirectoryReplication implements Replication {
     }
 
     /** Writes the lines of a resync to the log. */
-    private final class Lines implements Report {
+    private final class ResyncLog implements Report {
         @Override
         public void updating(int directory) {
             journal.trace("compares " + served.path(directory), 0);
@@ -473,9 +473,9 @@ public final class DirectoryReplication implements Replication {
 
         @Override
         public void brought(safekit.core.replication.Path file) {
-            var way = new StringBuilder(served.path(file.root().generation()).toString());
-            file.names().forEach(name -> way.append('/').append(name));
-            journal.write(Message.FILE_COPIED.line(way), 0);
+            var path = new StringBuilder(served.path(file.root().generation()).toString());
+            file.names().forEach(name -> path.append('/').append(name));
+            journal.write(Message.FILE_COPIED.line(path), 0);
         }
 
         @Override

@@ -14,14 +14,14 @@ import safekit.core.diagnostics.message.Message;
  * other. Not thread-safe.
  */
 public final class DifferenceLog {
-    static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    static final long MIN_AGE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Journal journal;
 
     /** When each difference was seen first. */
     private final Map<String, Long> since = new HashMap<>();
 
-    private final Set<String> told = new HashSet<>();
+    private final Set<String> logged = new HashSet<>();
 
     public DifferenceLog(Journal journal) {
         this.journal = journal;
@@ -30,10 +30,10 @@ public final class DifferenceLog {
     /** Takes all differences that there are now. */
     public void seen(Collection<String> differences, long nowNanos) {
         since.keySet().retainAll(differences);
-        told.retainAll(differences);
+        logged.retainAll(differences);
         for (String each : differences) {
             long begin = since.computeIfAbsent(each, _ -> nowNanos);
-            if (nowNanos - begin >= PATIENCE_NANOS && told.add(each)) {
+            if (nowNanos - begin >= MIN_AGE_NANOS && logged.add(each)) {
                 journal.write(Message.PRINT_EVENT.line(each).from("heart"), 0);
             }
         }

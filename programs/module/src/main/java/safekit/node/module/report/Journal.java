@@ -136,14 +136,14 @@ public final class Journal {
     }
 
     /** Writes an error that ends the process, and waits until it is in the file. */
-    public void lastWords(String text, long patienceMillis) {
+    public void lastWords(String text, long timeoutMillis) {
         log.write(StartLog.lastWords(text), 0);
-        boolean _ = log.flush(patienceMillis);
+        boolean _ = log.flush(timeoutMillis);
     }
 
     /** Waits until all lines that were written before are in the file. */
-    public void flush(long patienceMillis) {
-        boolean _ = log.flush(patienceMillis);
+    public void flush(long timeoutMillis) {
+        boolean _ = log.flush(timeoutMillis);
     }
 
     /** What {@code safekit status} reports while the log cannot be written. */

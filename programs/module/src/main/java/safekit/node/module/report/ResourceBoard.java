@@ -110,7 +110,7 @@ public final class ResourceBoard {
      * Whether {@code safekit set} writes a line to the log when its user does not say so. It does
      * not for resources that change often.
      */
-    public static boolean told(String name) {
+    public static boolean isLoggedByDefault(String name) {
         return QUIET_PREFIXES.stream().noneMatch(name::startsWith) && !name.endsWith("_bandwidth");
     }
 
