@@ -9,10 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The processes that this process sees. They are read one after the other, so only those are surely
- * there that live during the whole reading. Immutable.
- */
+/** The visible processes. Those that start or exit during the scan may be missing. Immutable. */
 public record ProcessTable(List<ProcessEntry> processes) {
     private static final Path PROC = Path.of("/proc");
     private static final int FIELDS_TO_START_TIME = 20;

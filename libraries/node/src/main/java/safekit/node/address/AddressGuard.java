@@ -18,7 +18,7 @@ import safekit.linux.net.VirtualAddress;
 /**
  * Puts a virtual address back when another program removes it, as systemd-networkd does whenever it
  * restarts. Connections go on, and the application notices nothing. An address that is removed
- * again and again is left to its checker.
+ * repeatedly is left to its checker.
  *
  * <p>It also renews the lifetime of the addresses. It does both only while their {@link Lease}
  * holds.
@@ -26,10 +26,7 @@ import safekit.linux.net.VirtualAddress;
 final class AddressGuard {
     private static final long CHECK_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /**
-     * In each tenth look the address is set again even when it is there, because the routes that
-     * name it as their source may be gone.
-     */
+    /** Every tenth check sets a present address again, because its source routes may be gone. */
     private static final int CHECKS_PER_ROUTE = 10;
 
     private static final int MAX_RESTORES = 5;
@@ -70,7 +67,7 @@ final class AddressGuard {
         return failing;
     }
 
-    /** Whether the latest look found all addresses on the interfaces. */
+    /** Whether the latest check found all addresses on the interfaces. */
     boolean areAssigned() {
         return assigned;
     }
@@ -110,7 +107,7 @@ final class AddressGuard {
                 maintain(interfaces, lease, now);
             }
             failing = false;
-        } catch (IOException refused) { // The interface is away: the next look tries again.
+        } catch (IOException refused) { // The interface is away: the next check tries again.
             failing = true;
         }
         return true;

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.function.BiConsumer;
 
 /**
- * Gives this node the virtual addresses of a module and takes them away. The thread that runs the
- * steps of transitions calls {@link #claim}.
+ * Gives this node the virtual addresses of a module and takes them away. The task thread calls
+ * {@link #claim}.
  */
 public interface Addresses {
     /**

@@ -14,7 +14,7 @@ import safekit.node.store.KeptValues;
 
 /**
  * Finds the addresses for the names of virtual addresses when the module process starts. They are
- * stored in SAFEUSERVAR, so that the clean-up after a death needs no name server.
+ * stored in SAFEUSERVAR, so that the clean-up after a crash needs no name server.
  */
 public final class ResolvedAddresses {
     private ResolvedAddresses() {}

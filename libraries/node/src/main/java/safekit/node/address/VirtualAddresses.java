@@ -113,8 +113,7 @@ public final class VirtualAddresses implements Addresses {
     }
 
     /**
-     * The addresses of a module whose process is gone, to be dropped. That process has stored the
-     * addresses for their names.
+     * The addresses that an ended process may have left, with the names resolved as it stored them.
      */
     public static VirtualAddresses left(ModuleHome home, VirtualIp vip, Consumer<LogLine> log)
             throws IOException {
@@ -132,10 +131,7 @@ public final class VirtualAddresses implements Addresses {
         addresses.set(addresses.probed(), Duration.ZERO);
     }
 
-    /**
-     * A virtual address that will be set, and the interface in the configuration, which says how
-     * often it is announced.
-     */
+    /** A virtual address, and the configured interface that sets the pace of its announcements. */
     private record Planned(VirtualAddress address, InterfaceConfig pace) {}
 
     @Override
@@ -320,10 +316,7 @@ public final class VirtualAddresses implements Addresses {
         }
     }
 
-    /**
-     * The times after which an address is announced again: twice within a second, then as {@code
-     * arpreroute} says.
-     */
+    /** When announcements are repeated: twice within a second, then per {@code arpreroute}. */
     static Stream<Duration> announcements(InterfaceConfig pace) {
         long repeated = pace.arpReroute() ? pace.arpElapse().dividedBy(pace.arpInterval()) : 0;
         return Stream.concat(

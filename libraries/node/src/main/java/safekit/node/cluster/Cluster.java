@@ -10,7 +10,7 @@ import safekit.core.config.cluster.ClusterConfig;
  * @param config the content of cluster.xml
  * @param ownNode the name of this node in it
  * @param signature lowercase hex SHA-256 of configuration and key. Only nodes with the same
- *     signature speak with each other
+ *     signature communicate with each other
  * @param key 32 secret bytes
  * @param formerKey the key before, which nodes may still have that missed the change
  */

@@ -26,8 +26,8 @@ import safekit.core.protocol.bytes.Bytes;
 import safekit.node.local.Reporter;
 
 /**
- * Carries out {@code safekit cluster config} and the other commands that change or show the cluster
- * of this node. Thread-safe.
+ * Executes {@code safekit cluster config} and the other commands that change or show the cluster of
+ * this node. Thread-safe.
  */
 public final class ClusterCommands {
     private final ClusterFiles files;
@@ -40,7 +40,7 @@ public final class ClusterCommands {
     /** The cluster that waits for this node's network; null when none does. */
     private @Nullable Cluster waiting;
 
-    /** Is told when another cluster is applied. */
+    /** Notified when another cluster is applied. */
     @FunctionalInterface
     public interface Change {
         /** This cluster is in effect from now on; null when there is none any more. */
@@ -371,10 +371,7 @@ public final class ClusterCommands {
         return parsed.usable();
     }
 
-    /**
-     * Refuses a cluster with a node that nobody else can reach: each would take the others for
-     * dead.
-     */
+    /** Refuses a cluster with an unreachable node, which would consider all others dead. */
     private static void reachable(String name, ClusterConfig config, Reporter reporter)
             throws IOException, CommandFailed {
         List<Finding> findings = Loopback.check(name, config);

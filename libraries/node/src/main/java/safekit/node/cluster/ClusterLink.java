@@ -196,7 +196,7 @@ final class ClusterLink implements MembershipTransport.Listener, TableExchange.S
         transport.close();
     }
 
-    // ---- told by the conversation
+    // ---- called by the transport
 
     @Override
     public void install(View view, long living) {

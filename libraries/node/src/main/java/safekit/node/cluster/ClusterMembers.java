@@ -62,7 +62,7 @@ public final class ClusterMembers implements AutoCloseable {
     }
 
     /**
-     * Leaves the present cluster and joins this one; with null it only leaves. The names of the
+     * Leaves the current cluster and joins this one; with null it only leaves. The names of the
      * nodes are looked up anew.
      */
     public synchronized void apply(@Nullable Cluster next) throws IOException {
@@ -86,10 +86,7 @@ public final class ClusterMembers implements AutoCloseable {
         tellBehind();
     }
 
-    /**
-     * Finds out anew which running modules cannot be in this cluster yet, and tells the other
-     * nodes.
-     */
+    /** Publishes which running modules cannot move to this cluster yet. */
     public synchronized void tellBehind() {
         if (own != null && link != null) {
             MemberTable now = own.behind(here.behind(link.id()));

@@ -27,7 +27,7 @@ import safekit.node.problem.ProblemBoard;
  * {@link ProcessMonitor} it never acts, so it also works while monitoring is switched off, and for
  * services that are only listed in SERVICES.
  *
- * <p>The module's deciding thread calls the public methods; a thread of the board does the checks.
+ * <p>The module's event loop calls the public methods; a thread of the board does the checks.
  */
 public final class ApplicationCheck {
     private final String module;
@@ -60,7 +60,7 @@ public final class ApplicationCheck {
         configured = configured(config, application);
     }
 
-    /** Takes another configuration; it counts from the next {@link #expect}. */
+    /** Applies a new configuration; it counts from the next {@link #expect}. */
     public void reconfigure(ModuleConfig next) {
         List<String> services = ModuleServices.managed(next.user());
         if (running) {

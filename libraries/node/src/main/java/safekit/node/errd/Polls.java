@@ -13,8 +13,8 @@ import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Threads;
 
 /**
- * Counts the running processes of each monitored element once in each polling cycle, on a thread of
- * its own. It begins one cycle after the element's class became active. Thread-safe.
+ * Counts the running processes of each monitored element once in each polling cycle, on its own
+ * thread. It begins one cycle after the element's class became active. Thread-safe.
  */
 final class Polls implements AutoCloseable {
     private final String name;
@@ -48,8 +48,7 @@ final class Polls implements AutoCloseable {
     }
 
     /**
-     * Changes the polling cycle. Elements whose next count would come later than the new cycle
-     * allows are counted sooner.
+     * Changes the polling interval, and advances the polls that would come later than it allows.
      */
     synchronized void cycle(Duration cycle) {
         this.cycle = cycle;
@@ -103,9 +102,7 @@ final class Polls implements AutoCloseable {
         }
     }
 
-    /**
-     * Waits until elements are due, and takes them. The list is empty when the polls were closed.
-     */
+    /** Waits for elements that are due, and reschedules them. Empty after {@link #close}. */
     private synchronized List<Turn> awaitDue() throws InterruptedException {
         while (!closed) {
             List<Turn> due =

@@ -20,8 +20,7 @@ import safekit.linux.regex.BadExpression;
 
 /**
  * Watches whether the processes and services in {@code <errd>} run (docs/manual/processes.md). Its
- * methods are called by the thread that decides for the module, and the results are told on the
- * same thread.
+ * methods are called by the module's event loop, and the results are delivered on the same thread.
  */
 public final class ProcessMonitor implements AutoCloseable {
     /**
@@ -35,7 +34,7 @@ public final class ProcessMonitor implements AutoCloseable {
     private final Polls services;
     private String unknown = "";
 
-    /** Is told what the monitor finds. */
+    /** Receives what the monitor finds. */
     public interface Results {
         /** The resource has this value now: init, up or down. */
         void set(String resource, String value);
@@ -88,7 +87,7 @@ public final class ProcessMonitor implements AutoCloseable {
     /**
      * Looks at nothing before a class is active.
      *
-     * @param eventLoop runs tasks on the thread that decides
+     * @param eventLoop runs tasks in the event loop
      */
     public ProcessMonitor(Errd errd, Results results, Executor eventLoop) {
         this.results = results;
@@ -99,7 +98,7 @@ public final class ProcessMonitor implements AutoCloseable {
     }
 
     /**
-     * Takes another configuration. Elements that did not change go on. New ones have the value
+     * Applies a new configuration. Elements that did not change go on. New ones have the value
      * init, and are watched after the next {@link #show}.
      */
     public void reconfigure(Errd errd) {
@@ -142,10 +141,7 @@ public final class ProcessMonitor implements AutoCloseable {
         entries.forEach(entry -> set(entry, ProcessWatch.BEGUN));
     }
 
-    /**
-     * Is told which classes are active: {@code number} gives each its window, 0 when it is
-     * inactive.
-     */
+    /** Sets the active classes: {@code number} returns a class's window, or 0 if it is inactive. */
     public void show(ToLongFunction<String> number) {
         for (Entry entry : entries) {
             long window = number.applyAsLong(entry.process.activationClass());

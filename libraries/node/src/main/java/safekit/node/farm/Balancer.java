@@ -79,10 +79,7 @@ final class Balancer implements FarmLink.Listener {
         pinned = new PinnedConnections(addresses, networks, groups, setup.self());
     }
 
-    /**
-     * Begins to check and repair the rules and addresses in the kernel. Call it before the link
-     * starts.
-     */
+    /** Starts checking and repairing the rules and addresses. Call it before the link starts. */
     void start(FarmLink toOthers) {
         link = toOthers;
         thread.run(() -> publishInterfaces(Interfaces.read()));
@@ -203,10 +200,7 @@ final class Balancer implements FarmLink.Listener {
         thread.when(() -> settled() && view.has(setup.self()), whenDone, end);
     }
 
-    /**
-     * Whether this node has removed addresses because its rules are old and it would answer clients
-     * of others.
-     */
+    /** Whether addresses were removed, because outdated rules would answer other nodes' clients. */
     boolean holdsBack() {
         return addresses.holdsBack();
     }
@@ -306,9 +300,7 @@ final class Balancer implements FarmLink.Listener {
 
     // ---- the thread
 
-    /**
-     * Puts the view into effect and tells the members. After a failure {@link #repair} tries again.
-     */
+    /** Applies the view and confirms it to the members. {@link #repair} retries after a failure. */
     private void apply() throws IOException {
         if (mode == Mode.INHERITING) {
             replaceInherited();
@@ -350,9 +342,7 @@ final class Balancer implements FarmLink.Listener {
         }
     }
 
-    /**
-     * Checks the rules more often than the rest: without them this node would answer all clients.
-     */
+    /** Checks the rules most often, because without them this node would answer all clients. */
     private void check() throws IOException {
         checks++;
         if (checks % CHECKS_PER_REPAIR == 0 || rules.touched()) {

@@ -31,8 +31,8 @@ import safekit.node.member.MembershipTransport;
 final class FarmLink implements MembershipTransport.Listener {
 
     /**
-     * Receives what the link learns of the other members, on the thread of the conversation. Its
-     * methods must return at once.
+     * Receives what the link learns of the other members, on the transport's thread. Its methods
+     * must return at once.
      */
     interface Listener {
         /**
@@ -64,9 +64,7 @@ final class FarmLink implements MembershipTransport.Listener {
     private final Map<Integer, List<Neighbour>> places = new TreeMap<>();
     private volatile long living;
 
-    /**
-     * Nodes and reasons that were told to the listener. Only for the thread of the conversation.
-     */
+    /** Nodes and reasons that were told to the listener. Only for the transport's thread. */
     private final Set<String> logged = new HashSet<>();
 
     /**
@@ -129,7 +127,7 @@ final class FarmLink implements MembershipTransport.Listener {
                                 out, me.identity(), lan, me.incarnation(), sequence, said, seals));
     }
 
-    // ---- told by the conversation
+    // ---- called by the transport
 
     @Override
     public void install(View view, long alive) {

@@ -114,8 +114,8 @@ public record FarmSetup(
 
     /**
      * Fails when a node of the farm has no known address. A running module moves to another cluster
-     * only when it can speak with all nodes there; one that starts does not wait for that. Looking
-     * up names may take seconds.
+     * only when it can communicate with all nodes there; one that starts does not wait for that.
+     * Name lookups may take seconds.
      */
     public void requireAddresses() throws UnknownHostException {
         List<String> missing = addresses.look();

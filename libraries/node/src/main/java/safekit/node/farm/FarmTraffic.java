@@ -101,7 +101,7 @@ public final class FarmTraffic {
         }
     }
 
-    /** Begins to speak with the other nodes. No address or rule changes yet. */
+    /** Begins to communicate with the other nodes. No address or rule changes yet. */
     public static FarmTraffic start(FarmSetup setup, Listener listener) throws IOException {
         var balancer = new Balancer(setup, listener);
         var link = new FarmLink(setup, balancer);
@@ -111,7 +111,7 @@ public final class FarmTraffic {
     }
 
     /**
-     * Moves to another cluster. Clients notice nothing: the present rules stay in the kernel until
+     * Moves to another cluster. Clients notice nothing: the current rules stay in the kernel until
      * the nodes there agree, some seconds later.
      *
      * @param next the setup of the same module with a greater incarnation

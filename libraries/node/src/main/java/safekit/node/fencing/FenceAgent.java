@@ -154,7 +154,7 @@ public record FenceAgent(Path program) {
         }
     }
 
-    /** Reads one of the agent's pipes on a thread of its own, so that the agent never blocks. */
+    /** Reads one of the agent's pipes on its own thread, so that the agent never blocks. */
     private static final class Capture {
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         private final Thread reader;

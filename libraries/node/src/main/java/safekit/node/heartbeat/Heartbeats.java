@@ -43,7 +43,7 @@ public final class Heartbeats implements AutoCloseable {
     private static final long ADDRESS_CHECK_MILLIS = 1000;
     private static final int MAX_BATCH = 64;
 
-    /** Heartbeats of the peer that are refused are told to the listener only once in this time. */
+    /** The minimum interval between reports of the peer's refused heartbeats. */
     private static final long REPORT_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final Identity identity;
@@ -228,9 +228,7 @@ public final class Heartbeats implements AutoCloseable {
         }
     }
 
-    /**
-     * Reads the datagrams that wait, but few enough that a flood on one network silences no other.
-     */
+    /** Reads a limited batch, so that a flood on one network cannot starve the others. */
     private void receive(HeartbeatChannel channel) throws IOException {
         ByteBuffer in = channel.socket.receive();
         for (int taken = 1; in != null; taken++) {

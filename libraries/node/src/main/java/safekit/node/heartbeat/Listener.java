@@ -13,7 +13,7 @@ public interface Listener {
     /** A heartbeat arrived on the network with this ident. */
     void heard(String ident, Heartbeat heartbeat);
 
-    /** The peer told the values of resources that this node's failover rules ask for. */
+    /** The peer sent the values of resources that this node's failover rules ask for. */
     default void told(ResourcesCodec.Told news) {}
 
     /** A datagram was refused. Only the first one for each reason is told; all are counted. */

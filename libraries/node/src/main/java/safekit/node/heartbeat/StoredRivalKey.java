@@ -76,7 +76,7 @@ public final class StoredRivalKey {
 
     /**
      * Stores the key that this node shares with the process that it is in a session with. Called by
-     * the thread that decides.
+     * the event loop.
      *
      * @param incarnation of that process; 0 when there is no session
      */

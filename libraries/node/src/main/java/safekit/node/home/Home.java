@@ -26,7 +26,7 @@ public record Home(Path safe, Path var) {
         return safe.resolve("private/bin");
     }
 
-    /** The certificates of those who may sign for web services. */
+    /** The CA certificates for HTTPS. */
     public Path authorities() {
         return safe.resolve("web/conf/cacert.crt");
     }

@@ -114,7 +114,10 @@ public final class LocalServer implements AutoCloseable {
         }
     }
 
-    /** Whether another server listens here now: callers must connect again and speak with that. */
+    /**
+     * Whether another server listens here now: callers must connect again and communicate with
+     * that.
+     */
     private boolean isReplaced() {
         return !listener.isOpen() && Files.exists(socket);
     }

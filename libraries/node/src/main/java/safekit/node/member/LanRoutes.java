@@ -28,7 +28,7 @@ public record LanRoutes(
     }
 
     /**
-     * The nodes that speak with each other, in the order of cluster.xml.
+     * The nodes that communicate with each other, in the order of cluster.xml.
      *
      * @param self position of this node
      */

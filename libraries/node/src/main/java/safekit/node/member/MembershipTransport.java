@@ -70,8 +70,8 @@ public final class MembershipTransport {
     }
 
     /**
-     * Receives the views and messages of the members, on the thread of the conversation. Its
-     * methods must return at once.
+     * Receives the views and messages of the members, on the transport's thread. Its methods must
+     * return at once.
      */
     public interface Listener {
         /**
@@ -194,7 +194,7 @@ public final class MembershipTransport {
         return drops.get();
     }
 
-    /** Runs a task on the thread of the conversation. */
+    /** Runs a task on the transport's thread. */
     public void post(Runnable task) {
         tasks.add(task);
         selector.wakeup();
@@ -277,7 +277,7 @@ public final class MembershipTransport {
                                 to, setup.identity(), lan, incarnation, number, told, seals));
     }
 
-    /** Sends the message to all nodes on every network. Only for the thread of the conversation. */
+    /** Sends the message to all nodes on every network. Only for the transport's thread. */
     public void say(Datagram datagram) {
         for (MemberLan lan : lans) {
             write(lan, datagram);
@@ -286,8 +286,8 @@ public final class MembershipTransport {
     }
 
     /**
-     * Sends the message to one node, on the network where that was heard last. Only the thread of
-     * the conversation may call it.
+     * Sends the message to one node, on the network where that was heard last. Only the transport's
+     * thread may call it.
      */
     public void say(int node, Datagram datagram) {
         MemberLan lan = heardOn[node];
@@ -302,7 +302,7 @@ public final class MembershipTransport {
         out.flip();
     }
 
-    /** What is known about the members now. Only the thread of the conversation may call it. */
+    /** What is known about the members now. Only the transport's thread may call it. */
     public Membership membership() {
         return machine;
     }

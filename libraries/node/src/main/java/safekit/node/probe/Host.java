@@ -15,8 +15,8 @@ import safekit.linux.concurrent.Interrupts;
 import safekit.linux.concurrent.Threads;
 
 /**
- * The address of a checker's host. Its name is looked up each time, on a thread of its own, because
- * the name service may hang for longer than the checker may wait. While the name service fails, the
+ * The address of a checker's host. Its name is looked up each time, on its own thread, because the
+ * name service may hang for longer than the checker may wait. While the name service fails, the
  * last known address is used, because the host itself may be well. Thread-safe.
  */
 final class Host {

@@ -25,8 +25,8 @@ import safekit.node.local.Answer;
 import safekit.node.web.PublicPages;
 
 /**
- * Finds out whether another module is ready, by the health probe behind its address. It reads only
- * the head of the answer, so that no server can keep it busy.
+ * Checks whether another module is ready, by the health probe behind its address. It reads only the
+ * head of the answer, so that no server can keep it busy.
  */
 final class ModuleProbe implements Probe {
     private static final int LONGEST_HEAD = 16_384;

@@ -10,7 +10,7 @@ import safekit.linux.concurrent.Deadline;
 import safekit.linux.net.Echo;
 import safekit.node.local.Answer;
 
-/** Finds out whether a host answers a ping (ICMP echo). */
+/** Checks whether a host answers a ping (ICMP echo). */
 final class PingProbe implements Probe {
     private final Host host;
     private final Checker.Target to;

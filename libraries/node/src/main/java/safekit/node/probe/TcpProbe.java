@@ -13,7 +13,7 @@ import safekit.core.config.module.checker.Checker;
 import safekit.linux.client.EachAddress;
 import safekit.linux.concurrent.Deadline;
 
-/** Finds out whether a TCP connection can be opened. */
+/** Checks whether a TCP connection can be opened. */
 record TcpProbe(Checker.Target to, Host host) implements Probe {
 
     TcpProbe(Checker.Target to) {

@@ -52,7 +52,7 @@ public final class Witnesses implements Probe {
         return !hosts.isEmpty();
     }
 
-    /** Tells within 3 seconds whether a witness answered, on a thread of its own. */
+    /** Reports within 3 seconds, on another thread, whether a witness has answered. */
     public void ask(Consumer<Boolean> answer) {
         Threads.start("witness", () -> answer.accept(ask().good()));
     }

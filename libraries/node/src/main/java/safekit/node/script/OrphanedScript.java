@@ -13,10 +13,10 @@ import safekit.linux.process.ProcessIdentity;
 import safekit.node.home.ModuleHome;
 
 /**
- * Notes in SAFEUSERVAR which script or custom checker runs now. It has a session of its own, and so
- * goes on when the process that started it dies. The next process finds the note and ends the
- * script, so that two scripts of a module never run at the same time. The note need not survive a
- * power failure, because the script does not either.
+ * Records in SAFEUSERVAR which script or custom checker is running. It has its own session, so it
+ * survives a crash of its parent. The next process finds the record and kills the script, so that
+ * two scripts of a module never run at once. The file is not synced, because the script does not
+ * survive a power failure either.
  */
 public record OrphanedScript(Path file) {
     private static final System.Logger LOG = System.getLogger(OrphanedScript.class.getName());
@@ -36,20 +36,14 @@ public record OrphanedScript(Path file) {
         return new OrphanedScript(module.userVar().resolve(CHECKER + resource));
     }
 
-    /**
-     * Kills all scripts and programs that a dead process of the module left, with their process
-     * groups. Does not wait.
-     */
+    /** Kills the process groups that a crashed module process has left, without waiting. */
     public static void killAll(ModuleHome module) throws IOException {
         for (OrphanedScript each : all(module)) {
             each.kill();
         }
     }
 
-    /**
-     * Kills the scripts and programs that a dead process of the module left, and waits for their
-     * end. Fails when one does not end.
-     */
+    /** Like {@link #killAll}, but waits for the scripts, and fails if one survives. */
     public static void endAll(ModuleHome module) throws IOException {
         killAll(module);
         for (OrphanedScript each : all(module)) {
@@ -71,10 +65,7 @@ public record OrphanedScript(Path file) {
         return name.equals(SCRIPT) || name.startsWith(CHECKER);
     }
 
-    /**
-     * Notes the leader of the script's process group. If that fails, the script runs without a
-     * note.
-     */
+    /** Records the leader of the script's process group. The script runs even if this fails. */
     public void note(long leader) {
         try {
             ProcessIdentity identity = ProcessIdentity.of(leader);
@@ -87,10 +78,7 @@ public record OrphanedScript(Path file) {
         }
     }
 
-    /**
-     * Removes the note, because the script has ended. A note that stays names a process that is
-     * gone, which does no harm.
-     */
+    /** Removes the record of an ended script. A leftover record is harmless. */
     public void forget() {
         try {
             Files.deleteIfExists(file);
@@ -106,9 +94,7 @@ public record OrphanedScript(Path file) {
         }
     }
 
-    /**
-     * Kills the script with its process group and waits for its end. Fails when it does not end.
-     */
+    /** Kills the script's process group and waits. Fails if the script survives. */
     public void end() throws IOException {
         kill();
         @Nullable ProcessIdentity script = ProcessIdentity.read(file);

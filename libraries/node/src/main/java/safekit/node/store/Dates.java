@@ -13,12 +13,12 @@ public final class Dates {
 
     private Dates() {}
 
-    /** The present date in microseconds since 1970. */
+    /** The current date in microseconds since 1970. */
     public static long nowMicros() {
         return ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
     }
 
-    /** The present time, with the precision of the databases. */
+    /** The current time, with the precision of the databases. */
     public static Instant now() {
         return instant(nowMicros());
     }

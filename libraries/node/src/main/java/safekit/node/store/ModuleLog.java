@@ -98,7 +98,7 @@ public final class ModuleLog implements AutoCloseable {
                                         0));
     }
 
-    /** Writes a line with the present date. */
+    /** Writes a line with the current date. */
     public void write(LogLine line, long cause) {
         long date = Dates.nowMicros();
         database.offer(connection -> insert(connection, date, line, cause));

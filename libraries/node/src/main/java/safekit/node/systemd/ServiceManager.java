@@ -8,13 +8,13 @@ import safekit.linux.net.LocalDatagram;
 import safekit.linux.sys.CallFailed;
 
 /**
- * Tells systemd how safeadmin is. The script {@code safeadmin} hands on where systemd listens,
- * because the programs that modules start must not speak there.
+ * Sends safeadmin's status to systemd (sd_notify). The {@code safeadmin} script passes the socket
+ * as a property, because the programs that modules start must not use it.
  */
 public final class ServiceManager {
     private static final System.Logger LOG = System.getLogger(ServiceManager.class.getName());
 
-    /** Signs of life in the time after which systemd kills a silent safeadmin. */
+    /** Keep-alive messages per watchdog timeout. */
     private static final int PINGS_PER_TIMEOUT = 4;
 
     private final String socket;

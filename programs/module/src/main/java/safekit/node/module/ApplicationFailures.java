@@ -22,7 +22,7 @@ import safekit.node.problem.ProblemFile;
 
 /**
  * Reports failed checkers, and remembers a failure during the restart or stop that it causes, when
- * nothing is being checked. Only the thread of the loop may use it, until the loop has ended.
+ * nothing is being checked. Confined to the event loop, until the loop has ended.
  */
 final class ApplicationFailures {
     private final ModuleParts parts;
@@ -49,7 +49,7 @@ final class ApplicationFailures {
         lastRuleResources = resources;
     }
 
-    /** Call this before an order is carried out, which resets the checkers. */
+    /** Call this before a command is executed, which resets the checkers. */
     void commandReceived(ModuleCommand command) {
         noteCheckers();
         lastCommand = command;

@@ -11,10 +11,10 @@ import safekit.linux.concurrent.Threads;
 import safekit.node.module.replication.Replication;
 
 /**
- * Brings a running module into the cluster that was applied last
- * (docs/decisions/031-running-modules-change-the-cluster-together.md). The module stays in the
- * cluster before until it can move on each of its living nodes. Then all move within moments, and
- * no node takes another for lost. Only the thread that decides may use it.
+ * Moves a running module to the latest cluster configuration
+ * (docs/decisions/031-running-modules-change-the-cluster-together.md). The module keeps the
+ * previous one until all its reachable nodes are ready. Then they all switch within moments, so no
+ * heartbeat times out. Confined to the event loop.
  */
 final class ClusterMove {
     private final Module module;
@@ -23,7 +23,7 @@ final class ClusterMove {
     private @Nullable Next next;
     private boolean reading;
 
-    /** Counts the new configurations of the module; each makes what was read before too old. */
+    /** Counts reconfigurations of the module; each one invalidates a read in progress. */
     private int configChanges;
 
     private String obstacle = "";
@@ -31,14 +31,14 @@ final class ClusterMove {
     /** The parts of a module that depend on the cluster. */
     interface Module {
         /**
-         * Finds out what the applied cluster means for the module. Any thread may call it; looking
-         * up names may take seconds.
+         * Finds out what the applied cluster means for the module. Any thread may call it; name
+         * lookups may take seconds.
          *
          * @throws IOException with the reason when the module cannot move there
          */
         Next read() throws IOException;
 
-        /** The names of the module's other nodes that this node hears now. */
+        /** The module's other nodes whose heartbeats arrive. */
         Collection<String> living();
     }
 
@@ -63,7 +63,7 @@ final class ClusterMove {
         this.used = used;
     }
 
-    /** Takes what safeadmin knows of the cluster. Moves when all living nodes of the module can. */
+    /** Applies safeadmin's view of the cluster, and moves once all reachable nodes are ready. */
     void seen(ClusterSeen seen) {
         if (used == 0) {
             used = seen.applied();
@@ -86,7 +86,7 @@ final class ClusterMove {
             }
         }
         notReady.removeAll(seen.members());
-        // Nodes that are not heard just now must meet the others when the network is back.
+        // Unreachable nodes must still understand the others when the network is back.
         notReady.addAll(seen.behind());
         notReady.retainAll(to.nodes());
         if (notReady.isEmpty()) {
@@ -94,10 +94,7 @@ final class ClusterMove {
         }
     }
 
-    /**
-     * The id of the cluster in which the module can be. When this is a new one, the module has
-     * promised to move there with the others.
-     */
+    /** The newest cluster id that the module can use. Reporting it is a promise to move there. */
     long reach() {
         return next == null ? used : next.id();
     }
@@ -113,17 +110,13 @@ final class ClusterMove {
         }
     }
 
-    /** Takes what another configuration of the module changes. It counts when the module moves. */
+    /** Stores a new module configuration, which takes effect with the move. */
     void renew(Next known) {
         configChanges++;
         next = known;
     }
 
-    /**
-     * Finds out whether the module can move into the applied cluster.
-     *
-     * @param answer receives the reason why it cannot; empty when it can
-     */
+    /** Checks whether the module can move. {@code answer} receives why not, or an empty text. */
     void read(Consumer<String> answer) {
         reading = true;
         int before = configChanges;

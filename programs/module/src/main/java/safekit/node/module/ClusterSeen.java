@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What safeadmin knows of the cluster. It tells the module with each question whether that lives.
+ * safeadmin's view of the cluster, which it sends with each liveness check of the module.
  *
  * @param others {@code up} when another node lives, else {@code down}; empty when safeadmin does
  *     not say it

@@ -14,7 +14,7 @@ import safekit.replication.DiskProbe;
 
 /**
  * Passes the results of the {@link DiskProbe} to the state machine and to {@code safekit status}.
- * Only the thread of the loop may use it.
+ * Confined to the event loop.
  */
 final class DiskWatch {
     private final Optional<DiskProbe> probe;

@@ -50,22 +50,18 @@ abstract class EffectExecutor implements RuleBook.Wanted {
         return shown().substate() == Substate.Ready;
     }
 
-    /**
-     * Gives an order of safeadmin or of a failover rule.
-     *
-     * @param answer receives why it was refused; empty when it was accepted
-     */
+    /** Queues a command. {@code answer} receives why it was refused, or an empty text. */
     void submit(ModuleCommand command, Consumer<String> answer) {
         parts.post(() -> decide(command, answer));
     }
 
-    /** Counts the order only when it is carried out, because one fault may lead to several. */
+    /** Only an accepted command is counted, because one fault may cause several. */
     private void decide(ModuleCommand command, Consumer<String> answer) {
         ModuleCommand executed = accepts(command) ? applyLoopLimit(command) : command;
         commandReceived(executed, registerReply(answer));
     }
 
-    /** Counts the order. Returns it, or what is done instead because there were too many. */
+    /** Counts the command. Returns it, or its replacement if {@code maxloop} is exceeded. */
     private ModuleCommand applyLoopLimit(ModuleCommand command) {
         parts.failures().commandReceived(command);
         LoopGate.Passed passed = parts.maxLoop().pass(command);
@@ -77,10 +73,7 @@ abstract class EffectExecutor implements RuleBook.Wanted {
         return rebootFailed ? command : passed.order();
     }
 
-    /**
-     * Restarts the server because of this order, which the log tells before. Returns false when
-     * that fails.
-     */
+    /** Logs the command and reboots the server. Returns false if the reboot fails. */
     private boolean tryReboot(ModuleCommand command) {
         parts.journal().write(command.line());
         try {
@@ -112,9 +105,8 @@ abstract class EffectExecutor implements RuleBook.Wanted {
     }
 
     /**
-     * Gives the orders that follow from the restart of another module, or from monitored processes.
-     * The latter are dropped while the module is not Ready, for example because of such an order;
-     * they will be asked for again.
+     * Submits the commands caused by another module's restart or by process monitoring. The latter
+     * are dropped while the module is not Ready; monitoring will request them again.
      */
     void submitPending() {
         if (parts.maintenance().acts() && parts.checkers().takeRestart(ready())) {
@@ -135,7 +127,7 @@ abstract class EffectExecutor implements RuleBook.Wanted {
         }
     }
 
-    /** Takes a receiver for an answer of the state machine, and returns its number. */
+    /** Returns the token under which the state machine replies to this receiver. */
     long registerReply(Consumer<String> answer) {
         lastToken++;
         replies.put(lastToken, answer);

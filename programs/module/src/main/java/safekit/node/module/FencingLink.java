@@ -19,8 +19,8 @@ import safekit.node.setup.ModuleSetup;
 /**
  * Connects the state machine of a mirror with the fence device of its peer, if one is configured.
  * One worker thread runs the agent, because many devices allow only one session: it monitors the
- * device, and is replaced when the state machine needs the device. Only the thread of the loop may
- * use this class while the loop runs.
+ * device, and is replaced when the state machine needs the device. Only the event loop may use this
+ * class while the loop runs.
  */
 final class FencingLink {
     private static final Duration MONITOR_INTERVAL = Duration.ofSeconds(60);

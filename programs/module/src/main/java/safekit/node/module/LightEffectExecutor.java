@@ -20,10 +20,7 @@ import safekit.core.ha.script.ScriptTable;
 import safekit.linux.clock.BootClock;
 import safekit.node.farm.FarmTraffic;
 
-/**
- * Runs the state machine of a farm or light module, and carries out what it decides. Only the
- * thread of the loop may use it.
- */
+/** Runs a farm's or light module's state machine and its effects. Confined to the event loop. */
 final class LightEffectExecutor extends EffectExecutor implements ModuleLoop.Machine<Light.Event> {
     private final ModuleLoop<Light.Event> loop;
     private final RuleBook rules;
@@ -53,7 +50,7 @@ final class LightEffectExecutor extends EffectExecutor implements ModuleLoop.Mac
         rules.reconfigure(ModuleRules.of(next));
     }
 
-    /** The present state of the state machine. */
+    /** The current state of the state machine. */
     Light state() {
         return state;
     }
@@ -139,7 +136,7 @@ final class LightEffectExecutor extends EffectExecutor implements ModuleLoop.Mac
         }
     }
 
-    /** Carries out a step of a transition, on the thread of the {@link TaskRunner}. */
+    /** Executes a step of a transition, on the thread of the {@link TaskRunner}. */
     private boolean runTask(Work work) throws IOException {
         switch (work) {
             case Work.Script(var call) -> {
@@ -157,7 +154,7 @@ final class LightEffectExecutor extends EffectExecutor implements ModuleLoop.Mac
         return true;
     }
 
-    /** Starts something and waits until it tells its end, which takes some seconds at most. */
+    /** Starts an operation and waits for its callback, which comes within seconds. */
     private static void await(Consumer<Runnable> begun) {
         var over = new CompletableFuture<@Nullable Void>();
         begun.accept(() -> over.complete(null));

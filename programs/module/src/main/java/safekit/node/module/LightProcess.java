@@ -93,8 +93,7 @@ final class LightProcess implements ModuleProcess {
     }
 
     /**
-     * Closes everything but the traffic of a farm. That ends with the last step of the module;
-     * after a death safeadmin removes it.
+     * Leaves a farm's traffic alone: the module's last task ends it, or safeadmin after a crash.
      */
     @Override
     public void close() {
@@ -159,10 +158,7 @@ final class LightProcess implements ModuleProcess {
         return cluster;
     }
 
-    /**
-     * Moves a farm's traffic to another cluster. A light module only learns that the cluster
-     * changed.
-     */
+    /** Moves a farm's traffic to another cluster. A light module only notes the change. */
     private final class InCluster implements ClusterMove.Module {
         /** The cluster in which a farm is; null for a light module. */
         private volatile @Nullable ClusterConfig used;

@@ -180,10 +180,7 @@ public final class Main {
                         journal::ofTask);
     }
 
-    /**
-     * Writes a bug to the log and ends the process at once, because nothing in it can be relied on
-     * any more.
-     */
+    /** Logs a bug and halts at once, because the process's state can no longer be trusted. */
     private static void lastWords(Journal journal, ModuleFeed feed, Thread thread, Throwable bug) {
         try {
             var trace = new java.io.StringWriter();

@@ -8,12 +8,9 @@ import safekit.core.ha.maintenance.Directive;
 import safekit.core.ha.maintenance.Directive.Supervision;
 import safekit.core.ha.maintenance.Observation;
 
-/**
- * What planned maintenance demands of this module process. Once that has started, only the thread
- * that decides may use it.
- */
+/** What planned maintenance demands of this process. Confined to the event loop once that runs. */
 final class MaintenanceMode {
-    /** The verb of safeadmin's request, and the name of the resource behind {@code usersetting}. */
+    /** The name of safeadmin's request, and of the resource after {@code usersetting.} */
     static final String NAME = "maintenance";
 
     private Directive directive;

@@ -14,8 +14,8 @@ import safekit.node.store.KeptLoopCounter;
 
 /**
  * Counts automatic restarts of a module on this node and knows when there are too many
- * (docs/manual/failover-rules.md). The count is on the disk, and two resources show it. Only the
- * thread of the loop may use it.
+ * (docs/manual/failover-rules.md). The count is on the disk, and two resources show it. Confined to
+ * the event loop.
  */
 final class MaxLoop {
     private static final String BY = "heart";
@@ -40,7 +40,9 @@ final class MaxLoop {
         limit = service.loopLimit();
     }
 
-    /** Counts an automatic order. Returns what becomes of it: above the limit the module stops. */
+    /**
+     * Counts an automatic command. Returns what becomes of it: above the limit the module stops.
+     */
     LoopGate.Passed pass(ModuleCommand order) {
         LoopGate.Passed passed = LoopGate.pass(order, counter, now(), limit);
         update(passed.counter(), passed.outcome());
@@ -74,10 +76,7 @@ final class MaxLoop {
         update(LoopCounter.startedAt(now()), LoopCounter.Outcome.PROCEED);
     }
 
-    /**
-     * Why the last count is only in memory; empty when it is on the disk. A full disk must not keep
-     * a module from obeying orders.
-     */
+    /** Why the count could not be stored, or an empty text. A full disk must not block commands. */
     String storeError() {
         return storeError;
     }

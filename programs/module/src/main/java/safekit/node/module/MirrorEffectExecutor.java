@@ -48,10 +48,7 @@ import safekit.node.problem.ProblemBoard;
 import safekit.node.setup.ModuleSetup;
 import safekit.node.store.GenerationFile;
 
-/**
- * Runs the state machine of a mirror, and carries out what it decides. Only the thread of the loop
- * may use it.
- */
+/** Runs a mirror's state machine and executes its effects. Confined to the event loop. */
 final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Machine<Event> {
     private final GenerationFile generationFile;
     private final Replication replication;
@@ -161,7 +158,7 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
         }
     }
 
-    /** The present state of the state machine. */
+    /** The current state of the state machine. */
     MirrorState state() {
         return state;
     }
@@ -284,7 +281,7 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
         }
     }
 
-    /** Carries out a step of a transition, on the thread of the {@link TaskRunner}. */
+    /** Executes a step of a transition, on the thread of the {@link TaskRunner}. */
     private boolean runTask(Task step) throws IOException {
         switch (step) {
             case Task.Script(var call) -> {
@@ -294,7 +291,7 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
             case Task.SaveOwnFiles _ ->
                     replication.saveOwnFiles(() -> state.phase() != Phase.WAITING);
             case Task.Mount _ -> {
-                // Whether somebody has the addresses is asked while the directories are mounted.
+                // The duplicate address check runs while the directories are being mounted.
                 addresses.expect();
                 replication.mount();
             }
@@ -342,13 +339,13 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
                 parts.checkersOn());
     }
 
-    /** Takes what the peer told: resources for failover rules, or its hardware addresses. */
+    /** Receives the peer's resources for failover rules, or its MAC addresses. */
     void told(ResourcesCodec.Told news) {
         hardware.heard(news);
         peer.heard(news);
     }
 
-    // ---- orders
+    // ---- commands
 
     @Override
     DisplayState shown() {
@@ -371,7 +368,7 @@ final class MirrorEffectExecutor extends EffectExecutor implements ModuleLoop.Ma
         happened(new Event.CommandReceived(BootClock.nanos(), command, reply));
     }
 
-    /** Takes an administrator's choice how the next resync copies. It answers later. */
+    /** Sets the administrator's policy for the next resync. The answer is asynchronous. */
     void policy(SyncPolicy.Kind kind, String uid, boolean checked, Consumer<String> answer) {
         long token = registerReply(answer);
         loop.raise(now -> new Event.PolicyRequested(now, kind, uid, checked, token));

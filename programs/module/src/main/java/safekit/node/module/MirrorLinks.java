@@ -28,7 +28,7 @@ import safekit.node.setup.ModuleSetup;
 /**
  * Connects a mirror with its peer by heartbeats and the replication stream. They depend on the
  * cluster, on {@code <heart>} and {@code <flow>}, and on the key, and change with them while the
- * module runs. Only the thread that decides may use it, except for methods that look up names.
+ * module runs. Confined to the event loop, except for methods that look up names.
  */
 final class MirrorLinks implements ClusterMove.Module {
     private static final String LOCAL_ADDRESS = "heartbeatlocaladdr.";
@@ -43,9 +43,7 @@ final class MirrorLinks implements ClusterMove.Module {
 
     private Heartbeats heartbeats;
 
-    /**
-     * Why the two nodes cannot understand each other, as safeadmin found out; empty when they can.
-     */
+    /** Why the nodes are incompatible, according to safeadmin; empty if they are compatible. */
     private volatile String difference = "";
 
     /** Opens the heartbeats. Fails when none of them can use its local address. */
@@ -79,7 +77,7 @@ final class MirrorLinks implements ClusterMove.Module {
         executor.fencing().close();
     }
 
-    /** The silence after which the peer counts as lost. */
+    /** The heartbeat timeout. */
     Duration timeout() {
         return Duration.ofNanos(setup.settings().timeoutNanos());
     }
@@ -150,7 +148,7 @@ final class MirrorLinks implements ClusterMove.Module {
 
     /**
      * Finds out what the active configuration changes in the connections. Any thread may call it;
-     * looking up names may take seconds.
+     * name lookups may take seconds.
      *
      * @param cluster takes the change when the module has to move to another cluster first
      */
@@ -305,7 +303,7 @@ final class MirrorLinks implements ClusterMove.Module {
         }
     }
 
-    /** Takes from safeadmin why the peer's module does not understand this one. */
+    /** Receives safeadmin's explanation of why the peer rejects this node's heartbeats. */
     void seen(ClusterSeen cluster) {
         difference = cluster.differences().getOrDefault(setup.peerName(), "");
         if (!difference.isEmpty()) {

@@ -18,10 +18,7 @@ import safekit.node.module.replication.DataQuestion;
 import safekit.node.module.replication.Replication;
 import safekit.node.order.BackupWords;
 
-/**
- * Answers the requests of safeadmin that only a mirror understands: about its data, its secondary,
- * its failover.
- */
+/** Answers safeadmin's requests that are specific to mirrors: data, backups and failover. */
 final class MirrorRequests {
     private final MirrorEffectExecutor executor;
     private final Replication replication;

@@ -16,8 +16,8 @@ import safekit.node.store.StoreListener;
 
 /**
  * Pushes the states, resources and log lines of this process to safeadmin. They are buffered from
- * the start of the process, and sent by the thread of the watcher's connection, so the thread that
- * decides never waits for a watcher. Thread-safe.
+ * the start of the process, and sent by the thread of the watcher's connection, so the event loop
+ * never waits for a watcher. Thread-safe.
  */
 final class ModuleFeed {
     private static final int CAPACITY = 2048;

@@ -14,10 +14,10 @@ import safekit.linux.concurrent.Threads;
 import safekit.node.module.report.Journal;
 
 /**
- * The thread that decides for a module. It takes events from its mailbox and gives them to the
- * {@link Machine}, one by one. At least every half pulse there is a turn, in which the machine
- * learns the time. When the mailbox is full, senders wait, except for messages that may be lost as
- * on the network. What the thread itself raises never waits and comes first.
+ * The event loop of a module: one thread passes the events from its mailbox to the {@link Machine}.
+ * At least every half pulse there is a turn, in which the machine receives the time. A full mailbox
+ * blocks senders, except those of messages that the network could lose too. Events that the loop
+ * raises itself never block and have priority.
  *
  * @param <E> what can happen to the machine
  */
@@ -26,7 +26,7 @@ final class ModuleLoop<E> {
 
     private final ArrayBlockingQueue<Runnable> mailbox = new ArrayBlockingQueue<>(MAILBOX);
 
-    /** What the thread of the loop has raised itself. Only that thread may use it. */
+    /** What the event loop has raised itself. Only that thread may use it. */
     private final ArrayDeque<Runnable> own = new ArrayDeque<>();
 
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -38,10 +38,7 @@ final class ModuleLoop<E> {
     private volatile int code = ModuleProcess.FORCED;
     private volatile boolean stopped;
 
-    /**
-     * A state machine, and the code that carries out its decisions. Only the loop's thread calls
-     * it.
-     */
+    /** A state machine with the executor of its effects. Called only by the event loop. */
     interface Machine<E> {
         /** Decides what follows from the event, and carries it out. */
         void happened(E event);
@@ -76,9 +73,7 @@ final class ModuleLoop<E> {
         }
     }
 
-    /**
-     * Starts the thread. It first runs the actions that were posted before, then takes this event.
-     */
+    /** Starts the thread, which runs the actions posted so far and then handles this event. */
     void start(Machine<E> theMachine, LongFunction<E> first) {
         machine = theMachine;
         own.add(() -> begin(() -> happened(first)));
@@ -95,17 +90,14 @@ final class ModuleLoop<E> {
         postIfRoom(new Raised(() -> happened(event)));
     }
 
-    /**
-     * Runs the action on the thread of the loop. It is dropped when the mailbox is half full, so
-     * this never waits.
-     */
+    /** Like {@link #post}, but never blocks: the action is dropped if the mailbox is half full. */
     void postIfRoom(Runnable action) {
         if (mailbox.remainingCapacity() > MAILBOX / 2) {
             boolean _ = mailbox.offer(action);
         }
     }
 
-    /** Runs the action on the thread of the loop. Waits while the mailbox is full. */
+    /** Runs the action in the event loop. Waits while the mailbox is full. */
     void post(Runnable action) {
         if (Thread.currentThread().equals(thread)) {
             long cause = journal.cause();
@@ -123,12 +115,12 @@ final class ModuleLoop<E> {
         }
     }
 
-    /** Changes the time between turns to half of this pulse. Only for the thread of the loop. */
+    /** Changes the time between turns to half of this pulse. Only for the event loop. */
     void pulse(long nanos) {
         halfPulseNanos = nanos / 2;
     }
 
-    /** Makes the next turn come at once. Only the thread of the loop may call it. */
+    /** Makes the next turn come at once. Only the event loop may call it. */
     void turnSoon() {
         turnAt = BootClock.nanos();
     }
@@ -157,7 +149,7 @@ final class ModuleLoop<E> {
         } finally {
             stopped = true;
         }
-        // Not reached after a bug, because that must not look like an end in order.
+        // Not reached after a bug, because that must not look like a clean exit.
         ended.countDown();
     }
 
@@ -171,9 +163,8 @@ final class ModuleLoop<E> {
     }
 
     /**
-     * Does the next piece of work. A turn that is due comes before the messages: after a pause of
-     * the machine the state machine must learn the time from the clock, because waiting messages
-     * have older times.
+     * Does the next piece of work. A due turn precedes the mailbox: after a pause of the host, the
+     * state machine must see the current time before it sees messages from before the pause.
      */
     private void turn() throws InterruptedException {
         if (BootClock.nanos() >= turnAt) {

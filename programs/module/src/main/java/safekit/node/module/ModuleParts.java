@@ -107,7 +107,7 @@ final class ModuleParts {
 
     /**
      * Prunes old userlogs, sets the first resources and shows the start order to the loop counter.
-     * Called before the thread that decides starts.
+     * Called before the event loop starts.
      */
     void start(ModuleStart start) throws IOException {
         problems.addSource("the module log", () -> journal.problems(home.name()));
@@ -143,9 +143,7 @@ final class ModuleParts {
         tasks.close();
     }
 
-    /**
-     * Closes the files. Call it after {@link #stop}, when nobody sets resources or writes lines.
-     */
+    /** Closes the files. Call it after {@link #stop}, when nothing writes to them any more. */
     void close() {
         failures.ended();
         store.close();
@@ -253,8 +251,8 @@ final class ModuleParts {
     }
 
     /**
-     * Takes over another configuration, while no transition runs scripts. Afterwards the script
-     * {@code update} runs. What has not changed goes on undisturbed.
+     * Applies a new configuration, while no transition runs scripts. Afterwards the script {@code
+     * update} runs. What has not changed goes on undisturbed.
      *
      * @return the configuration with all checkers
      */
@@ -293,10 +291,7 @@ final class ModuleParts {
         }
     }
 
-    /**
-     * Sets when missing virtual addresses matter. They do not while other nodes of a farm answer
-     * for them, for example.
-     */
+    /** Sets when a missing VIP is a failure; it is none while other farm nodes answer for it. */
     void missedOnlyIf(BooleanSupplier missed) {
         this.missed = missed;
     }

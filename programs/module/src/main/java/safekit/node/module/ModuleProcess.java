@@ -17,22 +17,16 @@ interface ModuleProcess {
     /** Exit code when the module was told to end. */
     int ENDED = 0;
 
-    /** Exit code when the module was told to end at once. safeadmin cleans up as after a death. */
+    /** Exit code when the module was told to end at once. safeadmin cleans up as after a crash. */
     int FORCED = 10;
 
-    /**
-     * Exit code when another process of the module runs or a newer one was started. Nothing is left
-     * to clean up.
-     */
+    /** Exit code if the module has another or a newer process. No cleanup is needed. */
     int HELD = 3;
 
     /** Starts the module. Soon afterwards its first lines are in the log. */
     void start(ModuleStart start) throws IOException;
 
-    /**
-     * Waits for the end of the module. Returns {@link #ENDED} or {@link #FORCED}, or -1 while it
-     * still runs.
-     */
+    /** Waits for the exit code: {@link #ENDED}, {@link #FORCED}, or -1 on a timeout. */
     default int awaitEnd(long timeoutMillis) throws InterruptedException {
         return parts().loop().awaitEnd(timeoutMillis);
     }
@@ -49,10 +43,7 @@ interface ModuleProcess {
     /** Takes what safeadmin knows of the cluster. */
     void seen(ClusterSeen cluster);
 
-    /**
-     * Answers the question whether the module lives: phase of a mirror or {@code -}, state,
-     * sub-state, and more.
-     */
+    /** The reply to a liveness check: a mirror's phase or {@code -}, state, substate and more. */
     String pulse();
 
     /** What {@code safekit status} shows about the module on all nodes. */
@@ -79,8 +70,7 @@ interface ModuleProcess {
     default void maintenanceChanged() {}
 
     /**
-     * Takes over the active configuration while the module is settled. Afterwards the script {@code
-     * update} runs.
+     * Applies the active configuration between transitions, then runs the {@code update} script.
      */
     void reconfigure(ModuleConfig next);
 

@@ -28,7 +28,7 @@ import safekit.node.script.OrphanedScript;
 
 /**
  * Decides what follows when processes or services do not run as {@code <errd>} says
- * (docs/manual/processes.md). Only the thread that decides may use it.
+ * (docs/manual/processes.md). Confined to the event loop.
  */
 final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable {
     private final ProcessMonitor monitor;
@@ -42,7 +42,7 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
     private boolean acting = true;
     private @Nullable Problem lastMissing;
 
-    /** An order that a failure asks for, and its cause. */
+    /** A command that a failure asks for, and its cause. */
     private record Due(ModuleCommand order, long cause) {}
 
     /** Monitors nothing before a class is active. */
@@ -60,7 +60,7 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
     }
 
     /**
-     * Takes another configuration. A program that repairs a process goes on when that process is
+     * Applies a new configuration. A program that repairs a process goes on when that process is
      * not monitored any more. Its result still counts, because it may have left the application
      * half started.
      */
@@ -74,11 +74,7 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
         monitor.declare();
     }
 
-    /**
-     * Is told which windows are open now.
-     *
-     * @param wanted false after {@code safekit errd off}
-     */
+    /** Sets the open windows. {@code wanted} is false after {@code safekit errd off}. */
     void show(Windows now, boolean wanted) {
         windows = now;
         on = wanted;
@@ -86,8 +82,7 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
     }
 
     /**
-     * Called when the module starts. Classes that an administrator enabled before the last stop are
-     * forgotten.
+     * Called when the module starts. Forgets the classes that were enabled before its last stop.
      */
     void begins() {
         classes = ActiveClasses.NONE;
@@ -133,10 +128,7 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
         return monitor.describe();
     }
 
-    /**
-     * Takes the next order that a failure asks for; null when there is none. The journal is told
-     * its cause.
-     */
+    /** Removes the next command that a failure requests, and sets its cause in the journal. */
     @Nullable ModuleCommand next() {
         Due next = due.poll();
         if (next == null) {
@@ -166,12 +158,11 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
         Message missing =
                 process.service() ? Message.SERVICE_NOT_RUNNING : Message.PROCESS_NOT_RUNNING;
         boolean tooFew = running < process.atLeast() && process.atMost() != 0;
-        parts.journal()
-                .write(
-                        tooFew
-                                ? missing.line(name)
-                                : Message.PROCESS_RUNS_TOO_OFTEN.line(
-                                        name, running, process.atMost()));
+        var line =
+                tooFew
+                        ? missing.line(name)
+                        : Message.PROCESS_RUNS_TOO_OFTEN.line(name, running, process.atMost());
+        parts.journal().write(line);
         lastMissing = tooFew ? ApplicationProblems.notRunning(parts.home().name(), process) : null;
         if (process.hasHandler()) {
             handle(process);
@@ -203,8 +194,7 @@ final class MonitoredProcesses implements ProcessMonitor.Results, AutoCloseable 
     }
 
     /**
-     * Deletes old output files. A program that repairs nothing is called again and again and writes
-     * a file each time.
+     * Deletes old userlogs: a handler that fixes nothing runs repeatedly, each time with a new one.
      */
     private void prune() {
         try {

@@ -20,11 +20,10 @@ import safekit.node.home.ModuleHome;
 import safekit.node.module.report.Throttle;
 
 /**
- * Tells the other node of a mirror the hardware addresses of this node's network cards, and stores
- * those of the other one. A peer whose processes were killed may still have a virtual address and
- * answer for it. The node that takes over recognizes such answers by them, also on networks that
- * cluster.xml does not name. They travel as resources, because all versions of the product
- * understand those. Only the thread of the loop may use it.
+ * Sends this node's MAC addresses to the peer, and stores the peer's. A peer whose processes were
+ * killed may still answer for a virtual IP address. During a failover, its MAC addresses identify
+ * such answers, even on networks that cluster.xml does not name. They are sent as resources, which
+ * all releases understand. Confined to the event loop.
  */
 final class PeerHardware {
     /** The first part of these resources' names; a number follows. */
@@ -53,11 +52,11 @@ final class PeerHardware {
         this.sender = sender;
     }
 
-    /** Tells the peer this node's hardware addresses once a second. */
+    /** Tells the peer this node's MAC addresses once a second. */
     void tell() {
         if (!reads && readThrottle.tryAcquire()) {
             reads = true;
-            // On a thread of its own: this waits while somebody changes an interface.
+            // On its own thread: this waits while somebody changes an interface.
             Threads.start("own hardware", this::read);
         }
         if (!own.isEmpty() && sendThrottle.tryAcquire()) {
@@ -75,10 +74,7 @@ final class PeerHardware {
         }
     }
 
-    /**
-     * Writes the hardware addresses of cards that have an IP address into resources. Only such
-     * cards can have a virtual address.
-     */
+    /** The MAC addresses of the interfaces with an IP address; no others can have a VIP. */
     static Map<String, String> resources(Interfaces interfaces) {
         List<String> macs =
                 interfaces.all().stream()
@@ -94,10 +90,7 @@ final class PeerHardware {
         return resources;
     }
 
-    /**
-     * Takes what the peer told. New addresses are written to a file, because a later process may
-     * need them for a takeover.
-     */
+    /** Stores the peer's new addresses in a file, because a later process may need them. */
     void heard(ResourcesCodec.Told news) {
         var received = new TreeMap<>(news.resources());
         received.keySet().removeIf(name -> !name.startsWith(RESOURCE));
@@ -124,7 +117,7 @@ final class PeerHardware {
         }
     }
 
-    /** The hardware addresses that the peer told last; none when it never did. */
+    /** The MAC addresses that the peer sent last; none when it never did. */
     static List<MacAddress> kept(ModuleHome home) {
         var found = new ArrayList<MacAddress>();
         try {

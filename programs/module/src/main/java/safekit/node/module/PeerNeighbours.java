@@ -16,17 +16,16 @@ import safekit.node.setup.ActiveCluster;
 import safekit.node.setup.ModuleSetup;
 
 /**
- * Knows the hardware addresses of the peer: those that it told, and those that the kernel knows for
- * its addresses in the cluster. A peer that has just lost a virtual address or died with it may
- * still answer for it. That must not keep this node from taking the address.
+ * Knows the MAC addresses of the peer: those that it told, and those that the kernel knows for its
+ * addresses in the cluster. A peer that has just lost a virtual address or died with it may still
+ * answer for it. That must not keep this node from taking the address.
  */
 final class PeerNeighbours {
     private PeerNeighbours() {}
 
     /**
-     * Finds the hardware addresses of the peer. Those that cannot be read are left out, because
-     * that must not fail a takeover. No name server is asked, because it may have died with the
-     * peer.
+     * Finds the MAC addresses of the peer. Those that cannot be read are left out, because that
+     * must not fail a takeover. No name server is asked, because it may have died with the peer.
      */
     static List<MacAddress> of(ModuleSetup setup) {
         var found = new ArrayList<MacAddress>(PeerHardware.kept(setup.home()));

@@ -10,8 +10,7 @@ import safekit.core.protocol.wire.ResourcesCodec;
 
 /**
  * Exchanges resources between the nodes of a mirror for {@code remote.} failover rules. Both nodes
- * have the same rules, so each knows what the other one needs. Only the thread of the loop may use
- * it.
+ * have the same rules, so each knows what the other one needs. Confined to the event loop.
  */
 final class PeerResources {
     private static final long RESEND_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -28,10 +27,7 @@ final class PeerResources {
         this.sender = sender;
     }
 
-    /**
-     * Tells the peer the resources that its rules need: changes at once, and all of them each
-     * second.
-     */
+    /** Sends the resources that the peer's rules need: on each change, and once a second. */
     void tell(Resources mine, long nowNanos) {
         Map<String, String> asked = new TreeMap<>(sent);
         asked.replaceAll((_, _) -> Resources.UNKNOWN); // Resources that are gone have no value.
@@ -43,10 +39,7 @@ final class PeerResources {
         }
     }
 
-    /**
-     * Takes what the peer told. When its process is a new one, everything that was known is
-     * forgotten.
-     */
+    /** Receives the peer's resources. A new incarnation discards those of the previous one. */
     void heard(ResourcesCodec.Told news) {
         if (news.incarnation() != incarnation) {
             incarnation = news.incarnation();

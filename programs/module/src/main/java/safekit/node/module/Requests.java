@@ -27,8 +27,8 @@ import safekit.node.setup.ActiveConfig;
 import safekit.node.store.UserSetting;
 
 /**
- * Answers the requests that safeadmin sends to a running module. The thread that decides gives each
- * answer, so an answer also shows that the thread lives.
+ * Answers the requests that safeadmin sends to a running module. The event loop gives each answer,
+ * so an answer also shows that the thread lives.
  */
 final class Requests {
     private static final long TIMEOUT_MILLIS = 30_000;
@@ -63,7 +63,7 @@ final class Requests {
         parts = module.parts();
     }
 
-    /** Answers a request. Waits for the thread that decides, but not for ever. */
+    /** Answers a request. Waits for the event loop, but not for ever. */
     Answer answer(List<String> words) {
         if (words.equals(List.of("refresh"))) {
             parts.problems().refresh();
@@ -188,10 +188,7 @@ final class Requests {
         return Answer.ok("");
     }
 
-    /**
-     * Makes the running module take over its active configuration. This thread reads it, because
-     * looking up names may take long.
-     */
+    /** Applies the active configuration. It is read outside the event loop, as DNS may be slow. */
     private Answer config() {
         try {
             ModuleConfig next = ActiveConfig.complete(parts.home());
@@ -218,10 +215,7 @@ final class Requests {
         }
     }
 
-    /**
-     * Switches checkers or process monitoring. safeadmin stores the switch. The script {@code
-     * update} is told.
-     */
+    /** Applies a switch that safeadmin has stored, and schedules the {@code update} script. */
     private Answer switched(String name, String value) {
         show(parts, name, value);
         parts.windows().show();

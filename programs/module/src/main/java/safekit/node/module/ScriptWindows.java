@@ -13,8 +13,7 @@ import safekit.node.home.ModuleHome;
 
 /**
  * Opens and closes the windows of checkers and monitored processes when the scripts of transitions
- * begin and end. It also numbers the starts of the application. Only the thread that decides may
- * use it.
+ * begin and end. It also numbers the starts of the application. Confined to the event loop.
  */
 final class ScriptWindows {
     private static final System.Logger LOG = System.getLogger(ScriptWindows.class.getName());

@@ -22,8 +22,8 @@ import safekit.node.store.KeptValues;
 /**
  * Keeps the times that {@code syncdelta} and {@code syncat} of a mirror depend on. For {@code
  * syncdelta} it knows when both nodes last had the same data; that date survives restarts. For
- * {@code syncat} it knows when the next scheduled synchronization begins, and needs no cron. Only
- * the thread of the loop may use it.
+ * {@code syncat} it knows when the next scheduled synchronization begins, and needs no cron.
+ * Confined to the event loop.
  */
 final class SyncWatch {
     private static final String SYNCED = "rfs.synced";

@@ -12,11 +12,11 @@ import safekit.node.module.report.Journal;
 import safekit.node.script.Scripts;
 
 /**
- * Runs the steps of transitions on a thread of its own. The state machine gives one step at a time.
+ * Runs the steps of transitions on its own thread. The state machine gives one step at a time.
  * Between transitions the thread runs scripts such as {@code update}.
  */
 final class TaskRunner {
-    /** A script between transitions may go on for so long when a transition waits for it. */
+    /** How long a script that runs between transitions may delay a transition. */
     private static final Duration GRACE = Duration.ofSeconds(5);
 
     private final Scripts scripts;
@@ -39,7 +39,7 @@ final class TaskRunner {
         boolean run() throws IOException;
     }
 
-    /** Is told when a step has ended, and in {@code detail} why it failed. */
+    /** Notified when a step has ended, and in {@code detail} why it failed. */
     interface Done {
         void ended(long task, boolean success, String detail);
     }
@@ -81,7 +81,9 @@ final class TaskRunner {
         }
     }
 
-    /** Whether no script runs or waits between transitions. So a takeover waits for one at most. */
+    /**
+     * Whether no script is running or queued between transitions. A failover awaits at most one.
+     */
     synchronized boolean isFree() {
         return !between && queue.isEmpty();
     }

@@ -19,10 +19,7 @@ import safekit.node.setup.ActiveCluster;
 import safekit.node.setup.StartDeferredException;
 import safekit.node.store.ResourceStore;
 
-/**
- * Holds a module that was started and cannot begin yet. The module is WAIT NotReady, tells the
- * reason, and begins as soon as it can. Meanwhile only its answers to safeadmin work.
- */
+/** Keeps a module in WAIT NotReady until it can start. It only logs why and answers safeadmin. */
 final class WaitingStart {
     private static final long RETRY_MILLIS = 500;
     private static final DisplayState WAIT = new DisplayState(ModuleState.WAIT, Substate.NotReady);
@@ -41,10 +38,7 @@ final class WaitingStart {
     /** Begins a module. */
     @FunctionalInterface
     interface Starter {
-        /**
-         * Begins the module. Fails with {@link StartDeferredException} when that can be tried
-         * again.
-         */
+        /** Throws {@link StartDeferredException} if the start can be retried. */
         ModuleProcess begin() throws IOException;
     }
 

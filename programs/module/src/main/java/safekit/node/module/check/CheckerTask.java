@@ -12,10 +12,7 @@ interface CheckerTask extends AutoCloseable {
     /** Ends the checker for good, without waiting. */
     void end();
 
-    /**
-     * Ends the checker for good, and waits for its end. Only threads that wait for an answer may be
-     * left.
-     */
+    /** Ends the checker and waits for it. Only threads that are blocked in a probe may remain. */
     @Override
     void close();
 }

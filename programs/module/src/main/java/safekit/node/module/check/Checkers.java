@@ -15,9 +15,8 @@ import safekit.core.ha.failover.Resources;
 import safekit.node.probe.Probe;
 
 /**
- * Runs the checkers of one module (docs/manual/checkers.md), each on a thread of its own. Its
- * methods are called by the thread that decides for the module, and the results are told on the
- * same thread.
+ * Runs the checkers of one module (docs/manual/checkers.md), each on its own thread. Its methods
+ * are called by the module's event loop, and the results are delivered on the same thread.
  */
 public final class Checkers implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
@@ -28,15 +27,12 @@ public final class Checkers implements AutoCloseable {
     private final Programs programs;
     private final List<Entry> entries = new ArrayList<>();
 
-    /**
-     * Checkers that were removed from the configuration and may need time to end, by their
-     * resources.
-     */
+    /** Removed checkers that may still be terminating, by resource. */
     private final Map<String, CheckerTask> ended = new HashMap<>();
 
     private Windows windows = Windows.CLOSED;
 
-    /** Is told what the checkers find. */
+    /** Receives what the checkers find. */
     public interface Results {
         /** The checker gives its resource this value: init, up or down. */
         void set(String resource, String value, String checker);
@@ -48,7 +44,7 @@ public final class Checkers implements AutoCloseable {
         void remove(String resource);
     }
 
-    /** A checker, the window in which it runs, and the start that another module told last. */
+    /** A checker, its current window, and the last start that the checked module reported. */
     private static final class Entry {
         private final Checker checker;
         private final CheckerTask task;
@@ -65,7 +61,7 @@ public final class Checkers implements AutoCloseable {
      * Begins no checker before a window opens.
      *
      * @param application the class that is active while the application runs: prim, or both
-     * @param eventLoop runs tasks on the thread that decides
+     * @param eventLoop runs tasks in the event loop
      */
     public Checkers(
             List<Checker> checkers,
@@ -81,7 +77,7 @@ public final class Checkers implements AutoCloseable {
     }
 
     /**
-     * Takes another configuration. Checkers that did not change go on. New ones have the value
+     * Applies a new configuration. Checkers that did not change go on. New ones have the value
      * init, and begin with the next {@link #show}.
      */
     public void reconfigure(List<Checker> next) {
@@ -145,11 +141,7 @@ public final class Checkers implements AutoCloseable {
                         eventLoop.execute(() -> probeAnswered(checker, window, answer)));
     }
 
-    /**
-     * Is told which windows are open now.
-     *
-     * @param on false after {@code safekit checker off}: then all windows are closed
-     */
+    /** Sets the open windows. After {@code safekit checker off}, all count as closed. */
     public void show(Windows now, boolean on) {
         boolean begun = now.number(application) != windows.number(application);
         windows = now;
@@ -185,10 +177,7 @@ public final class Checkers implements AutoCloseable {
         return false;
     }
 
-    /**
-     * Sets the checker's resource by a probe's answer, unless the window in which the probe asked
-     * is over.
-     */
+    /** Sets the checker's resource, unless the probe's window has closed meanwhile. */
     private void probeAnswered(Checker checker, long window, Probe.Answer answer) {
         for (Entry entry : entriesOf(checker)) {
             if (entry.window == window) {
@@ -204,10 +193,7 @@ public final class Checkers implements AutoCloseable {
         }
     }
 
-    /**
-     * Updates the resource of a custom checker whose program has ended. The program may have set it
-     * until then.
-     */
+    /** Updates a custom checker's resource, which its program may have set until it exited. */
     private void programEnded(Checker custom, long window, boolean byItself) {
         if (!isOwned(custom.resource())) {
             results.remove(custom.resource());

@@ -27,7 +27,7 @@ final class CustomProgram implements CheckerTask {
     private @Nullable ScriptEnd end;
     private boolean closed;
 
-    /** Is told when the program of a window has ended, before the next one starts. */
+    /** Notified when the program of a window has ended, before the next one starts. */
     interface ExitListener {
         /**
          * @param byItself whether it ended while its window was open, or could not be started
@@ -66,10 +66,7 @@ final class CustomProgram implements CheckerTask {
         notifyAll();
     }
 
-    /**
-     * Waits for the end of the program. The id of one that cannot be killed stays noted, so that
-     * safeadmin ends it later.
-     */
+    /** Waits for the program. One that cannot be killed stays recorded, for safeadmin to end. */
     @Override
     public void close() {
         end();

@@ -10,13 +10,10 @@ public interface Programs {
     /** How to run the program of this checker: directory, environment and output. */
     Script script(Checker.Custom checker);
 
-    /**
-     * Notes the process group of this checker; 0 = it has ended. When this process dies, safeadmin
-     * ends the noted groups.
-     */
+    /** Records the checker's process group (0 = ended), which safeadmin kills after a crash. */
     void leads(String resource, long leader);
 
-    /** The certificates of those who may sign for web services. */
+    /** The CA certificates for HTTPS. */
     Path authorities();
 
     /** Writes a line to the log of the module. Any thread may call it. */

@@ -8,8 +8,8 @@ import safekit.linux.concurrent.Threads;
 import safekit.node.probe.Probe;
 
 /**
- * Asks a probe again and again while its window is open. It has a thread of its own, so that a
- * probe that hangs holds up no other one. Thread-safe.
+ * Asks a probe repeatedly while its window is open. It has its own thread, so that a probe that
+ * hangs holds up no other one. Thread-safe.
  */
 final class RepeatedProbe implements CheckerTask {
     private static final Duration SHORTEST = Duration.ofMillis(100);
@@ -23,7 +23,7 @@ final class RepeatedProbe implements CheckerTask {
     private Deadline next = Deadline.never();
     private boolean closed;
 
-    /** Is told each answer, with the window in which the question was asked. */
+    /** Receives each answer, with the window in which the question was asked. */
     interface Answered {
         void came(long window, Probe.Answer answer);
     }

@@ -169,9 +169,7 @@ public final class DirectoryReplication implements Replication {
         }
     }
 
-    /**
-     * Protects the directories: from the first byte that is received, nobody else may change them.
-     */
+    /** Enables write protection, which must be in place before the first byte is received. */
     private void protection() {
         try {
             served.protection();
@@ -262,9 +260,7 @@ public final class DirectoryReplication implements Replication {
         return engine().refused();
     }
 
-    /**
-     * Warns of processes that have files open in the directories. They would go on below the mount.
-     */
+    /** Warns about processes with open files in the directories, which would bypass the mount. */
     private void warnOfUsers() {
         try {
             for (int i = 0; i < rfs.directories().size(); i++) {
@@ -448,8 +444,7 @@ public final class DirectoryReplication implements Replication {
         }
 
         /**
-         * Makes the heap small again after a copy, which lets it grow to its limit. This costs a
-         * pause of 30 ms.
+         * Shrinks the heap, which a resync grows to its limit. This pauses the process for 30 ms.
          */
         private static void shrink() {
             System.gc();

@@ -20,13 +20,13 @@ import safekit.replication.settings.FrozenFiles;
 /**
  * The replication of a module: the stream to the peer, the mounted directories and their logs.
  *
- * <p>{@link #execute} is called by the thread that decides and returns at once, except for what
- * must be durable when it returns ({@link Effect.Track}); answers come through {@link Events}.
- * {@code sim/DataPlane.java} is the model of an implementation.
+ * <p>{@link #execute} is called by the event loop and returns at once, except for what must be
+ * durable when it returns ({@link Effect.Track}); answers come through {@link Events}. {@code
+ * sim/DataPlane.java} is the model of an implementation.
  */
 public interface Replication extends AutoCloseable {
 
-    /** Is told what happened in the replication. The methods must return at once. */
+    /** Receives what happened in the replication. The methods must return at once. */
     interface Events {
         /** Raises an event. The function gets the time (CLOCK_BOOTTIME) when it is handled. */
         void raise(LongFunction<Event> event);
@@ -45,7 +45,7 @@ public interface Replication extends AutoCloseable {
     void start(Events events) throws IOException;
 
     /**
-     * Carries out one of these effects: SendControl, OpenStream, CloseStream, Acknowledge, Track,
+     * Executes one of these effects: SendControl, OpenStream, CloseStream, Acknowledge, Track,
      * ForgetLogs, Copy, Receive, Lead, Follow, EndSession, Settle, Capture, Drain, Checkpoint,
      * Confirm, Retire, Reopen, AbortMounts, WriteAnchor, ReportStreamFailure; and SendHeartbeat,
      * which goes to the stream as a pulse when it is connected.
@@ -55,30 +55,22 @@ public interface Replication extends AutoCloseable {
     /** Whether the directories carry the mark that this generation record names. */
     boolean anchorHolds(GenerationRecord generation);
 
-    /**
-     * Takes the settings of {@code <rfs>} that may change while the module runs. Any thread may
-     * call it.
-     */
+    /** Applies the {@code <rfs>} settings that can change at runtime. Any thread may call it. */
     default void tune(Rfs changed) {}
 
-    /** A change of the connection with the peer. The thread that decides makes it. */
+    /** A change of the connection with the peer. The event loop makes it. */
     interface Move {
         /** Makes the change. When an address cannot be used, this fails and changes nothing. */
         void make() throws IOException;
     }
 
-    /**
-     * Prepares the change to this setup. Any thread may call it; looking up names may take seconds.
-     */
+    /** Prepares the change to this setup. Any thread may call it; name lookups may take seconds. */
     Move to(ModuleSetup next) throws IOException;
 
     /** How many messages and connections of the stream were refused. Any thread may call it. */
     long refused();
 
-    /**
-     * Fails with the reason when replication cannot start. The thread for steps of transitions
-     * calls it.
-     */
+    /** Fails with the reason if replication cannot start. Runs on the task thread. */
     default void check() throws IOException {}
 
     /** The probe of the disks that hold the replicated directories. */
@@ -86,7 +78,7 @@ public interface Replication extends AutoCloseable {
 
     /**
      * Copies this node's files to the quarantine before its first resync, or fails with the reason.
-     * The thread for steps of transitions calls it.
+     * The task thread calls it.
      */
     default void saveOwnFiles(BooleanSupplier cancelled) throws IOException {}
 
@@ -116,25 +108,16 @@ public interface Replication extends AutoCloseable {
      */
     List<Problem> checkMounts() throws IOException;
 
-    /**
-     * Begins to find the answer to a question. Returns why that is not possible; empty when it is.
-     */
+    /** Starts computing an answer. Returns why that is impossible, or an empty text. */
     String begin(DataQuestion question);
 
-    /**
-     * Returns a page of the answer.
-     *
-     * @param from number of the first line
-     */
+    /** Returns the page of the answer that begins with line number {@code from}. */
     DataAnswer answer(DataQuestion question, int from);
 
-    /** Mounts the directories for the application. The thread for steps of transitions calls it. */
+    /** Mounts the directories for the application. The task thread calls it. */
     void mount() throws IOException;
 
-    /**
-     * Unmounts the directories, also when somebody uses them, and protects them from changes. The
-     * thread for steps of transitions calls it.
-     */
+    /** Unmounts the directories, even if busy, and write-protects them. Runs on the task thread. */
     void unmount() throws IOException;
 
     /** Ends the replication in order. After this no event is raised. */

@@ -11,21 +11,17 @@ import safekit.node.store.ModuleLog;
 /**
  * Writes the log of a module and notes the cause of each line: a resource that changed, a command,
  * or the silence of the peer. All lines that follow from one cause have its number, down to the
- * last script and address. Any thread may write; the methods about causes are for the thread that
- * decides.
+ * last script and address. Any thread may write; the methods about causes are for the event loop.
  */
 public final class Journal {
     private final ModuleLog log;
 
-    /**
-     * The number of the newest cause. It begins with the time, so it is greater than those of
-     * earlier runs.
-     */
+    /** The newest cause. It starts at the current time, to exceed those of earlier runs. */
     private long causes = Dates.nowMicros();
 
     private volatile long cause;
 
-    /** Whether the thread that decides has raised the present event, so that the cause is known. */
+    /** Whether the event loop has raised the current event, so that the cause is known. */
     private boolean known;
 
     /** The cause of the transition that runs, or of the last one. */
@@ -56,7 +52,7 @@ public final class Journal {
         }
     }
 
-    /** The cause of what the thread that decides does now. */
+    /** The cause of what the event loop does now. */
     public long cause() {
         return cause;
     }
@@ -76,22 +72,19 @@ public final class Journal {
         }
     }
 
-    /** The steps of a transition that begin now follow from the present event. */
+    /** The steps of a transition that begin now follow from the current event. */
     public void taskFollows() {
         transition = cause;
     }
 
     // ---- lines
 
-    /** Writes a line with the present cause. */
+    /** Writes a line with the current cause. */
     public void write(LogLine line) {
         log.write(line, cause);
     }
 
-    /**
-     * Writes a line for the internal trace with the present cause. A sentence that repeats the last
-     * one is left out.
-     */
+    /** Writes a trace line with the current cause, unless it repeats the previous one. */
     public void trace(String text) {
         trace(text, cause);
     }
@@ -114,20 +107,13 @@ public final class Journal {
         }
     }
 
-    /**
-     * Tells that a failover rule acts, and why. It is told each time, because something follows
-     * from it.
-     */
+    /** Logs why a failover rule acts. Repetitions are logged too, because each has an effect. */
     public void ruleHolds(String rule, String action, String why) {
         String text = "The failover rule %s asks for %s: %s".formatted(rule, action, why);
         log.write(new LogLine(Level.W, "heart", 0, text), cause);
     }
 
-    /**
-     * Tells which checkers a start waits for.
-     *
-     * @param resources empty when the start goes on
-     */
+    /** Logs the checkers that a start is waiting for; an empty text means that it continues. */
     public void awaits(String resources) {
         follows(transition);
         if (!resources.isEmpty()) {

@@ -17,7 +17,7 @@ import safekit.node.store.Dates;
 import safekit.node.store.ResourceStore;
 
 /**
- * The present resources of a module on this node. Changes are also written to the {@link
+ * The current resources of a module on this node. Changes are also written to the {@link
  * ResourceStore}. Not thread-safe.
  */
 public final class ResourceBoard {
