@@ -1,7 +1,13 @@
 package safekit.core.config;
 
-/** An enum constant that has a fixed spelling in configuration files. */
+import java.util.Locale;
+
+/** An enum constant that configuration files spell in lower case. Its name must not change. */
 public interface Word {
+    String name();
+
     /** The spelling, for example {@code one_side_alias}. */
-    String word();
+    default String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
 }

@@ -1,11 +1,15 @@
 package safekit.core.config.cluster;
 
+import static safekit.core.config.DurationUnit.MILLISECOND;
+
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.Check;
+import safekit.core.config.xml.Child;
+import safekit.core.config.xml.Setting;
 import safekit.core.config.xml.Source;
 
 /**
@@ -14,7 +18,12 @@ import safekit.core.config.xml.Source;
  * after which the leader and any other node count as lost. Immutable.
  */
 public record ClusterConfig(
-        int port, Duration pulse, int mlostCount, int slostCount, List<Lan> lans, Source source) {
+        @Setting(name = "port", byDefault = "4800", max = 65535) int port,
+        @Setting(name = "pulse", byDefault = "100", unit = MILLISECOND) Duration pulse,
+        @Setting(name = "mlost_count", byDefault = "20", max = 1_000_000) int mlostCount,
+        @Setting(name = "slost_count", byDefault = "10", max = 1_000_000) int slostCount,
+        @Child(name = "lan") List<Lan> lans,
+        Source source) {
 
     public ClusterConfig {
         lans = List.copyOf(lans);

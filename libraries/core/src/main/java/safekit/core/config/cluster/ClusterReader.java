@@ -1,10 +1,7 @@
 package safekit.core.config.cluster;
 
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import safekit.core.config.DurationUnit;
 import safekit.core.config.Findings;
 import safekit.core.config.HostAddress;
 import safekit.core.config.IpAddress;
@@ -16,29 +13,20 @@ import safekit.core.config.xml.XmlReader;
 
 /** Reads and checks cluster.xml and reports all findings at once. */
 public final class ClusterReader {
-    private static final int DEFAULT_PORT = 4800;
-
-    private final Findings findings;
-
-    private ClusterReader(Findings findings) {
-        this.findings = findings;
-    }
+    private ClusterReader() {}
 
     /** Reads a text. The file name is only for messages. Names are not looked up. */
     public static Parsed<ClusterConfig> read(String file, String text) {
         Findings findings = new Findings(file);
         List<XmlElement> roots = XmlReader.read(text, findings);
-        ClusterConfig config = null;
-        if (!roots.isEmpty()) {
-            config = new ClusterReader(findings).root(roots);
-        }
+        ClusterConfig config = roots.isEmpty() ? null : root(roots, findings);
         if (config != null) {
             ClusterRules.check(config, findings);
         }
         return new Parsed<>(config, findings.inReadingOrder());
     }
 
-    private @Nullable ClusterConfig root(List<XmlElement> roots) {
+    private static @Nullable ClusterConfig root(List<XmlElement> roots, Findings findings) {
         XmlElement root = roots.getFirst();
         if (!root.name().equals("cluster")) {
             findings.error(
@@ -52,9 +40,10 @@ public final class ClusterReader {
             findings.error(extra.at(), "<%s> comes after </cluster>".formatted(extra.name()));
         }
         ElementReader cluster = new ElementReader(root, findings);
-        XmlElement lans = cluster.child("lans");
+        ElementReader lans = cluster.section("lans");
+        ClusterConfig config = lans.as(ClusterConfig.class).child("lan", ClusterReader::lan).read();
         cluster.finish();
-        if (lans == null) {
+        if (!cluster.hasChild("lans")) {
             findings.error(
                     root.at(),
                     "<cluster> has no <lans>",
@@ -62,63 +51,25 @@ public final class ClusterReader {
                     "add <lans><lan name=\"default\">...</lan></lans>");
             return null;
         }
-        return lans(lans);
+        return config;
     }
 
-    private ClusterConfig lans(XmlElement element) {
-        ElementReader reader = new ElementReader(element, findings);
-        int port = reader.integer("port", DEFAULT_PORT, 1, 65535);
-        Duration pulse = reader.duration("pulse", DurationUnit.MILLISECOND, 100);
-        int mlostCount = reader.integer("mlost_count", 20, 1, 1_000_000);
-        int slostCount = reader.integer("slost_count", 10, 1, 1_000_000);
-        List<Lan> lans = new ArrayList<>();
-        for (XmlElement lan : reader.children("lan")) {
-            lans.add(lan(lan));
-        }
-        reader.finish();
-        return new ClusterConfig(port, pulse, mlostCount, slostCount, lans, reader.source());
+    private static Lan lan(ElementReader reader) {
+        Lan lan = reader.as(Lan.class).child("node", ClusterReader::node).read();
+        Names.check(reader, "name");
+        reader.ignore("it is obsolete since 8.2", "console", "framework");
+        return lan;
     }
 
-    private Lan lan(XmlElement element) {
-        ElementReader reader = new ElementReader(element, findings);
-        String name = name(reader);
-        boolean command = reader.onOff("command", false);
-        for (String obsolete : List.of("console", "framework")) {
-            if (reader.has(obsolete)) {
-                findings.warning(
-                        reader.placeOf(obsolete),
-                        "the attribute %s of <lan> is ignored".formatted(obsolete),
-                        "it is obsolete since 8.2",
-                        "remove it");
-            }
-        }
-        List<Node> nodes = new ArrayList<>();
-        for (XmlElement node : reader.children("node")) {
-            nodes.add(node(node));
-        }
-        reader.finish();
-        return new Lan(name, command, nodes, reader.source());
+    private static Node node(ElementReader reader) {
+        Names.check(reader, "name");
+        return reader.as(Node.class)
+                .parse("addr", text -> address(reader, text))
+                .parse("laddr", text -> localAddress(reader, text))
+                .read();
     }
 
-    private Node node(XmlElement element) {
-        ElementReader reader = new ElementReader(element, findings);
-        String name = name(reader);
-        HostAddress address = address(reader);
-        HostAddress localAddress = localAddress(reader);
-        reader.finish();
-        return new Node(name, address, localAddress, reader.source());
-    }
-
-    private String name(ElementReader reader) {
-        String name = reader.required("name");
-        if (!name.isEmpty() && !Names.isValid(name)) {
-            reader.invalid("name", name, Names.EXPECTED, "");
-        }
-        return name;
-    }
-
-    private HostAddress address(ElementReader reader) {
-        String text = reader.required("addr");
+    private static HostAddress address(ElementReader reader, String text) {
         HostAddress address = HostAddress.parse(text);
         if (text.isEmpty()) {
             return HostAddress.UNREADABLE;
@@ -136,8 +87,7 @@ public final class ClusterReader {
         return address;
     }
 
-    private @Nullable HostAddress localAddress(ElementReader reader) {
-        String text = reader.text("laddr", "");
+    private static @Nullable HostAddress localAddress(ElementReader reader, String text) {
         if (text.isEmpty()) {
             return null;
         }

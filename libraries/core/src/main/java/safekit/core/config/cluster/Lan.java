@@ -5,17 +5,19 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import safekit.core.config.xml.Child;
+import safekit.core.config.xml.Setting;
 import safekit.core.config.xml.Source;
 
 /**
  * A network of the cluster. {@code command} is true when the file wants commands to other nodes to
  * use it.
  */
-public record Lan(String name, boolean command, List<Node> nodes, Source source) {
-    public Lan {
-        nodes = List.copyOf(nodes);
-    }
-
+public record Lan(
+        @Setting(name = "name", required = true) String name,
+        @Setting(name = "command", byDefault = "off") boolean command,
+        @Child(name = "node") List<Node> nodes,
+        Source source) {
     /** The node with this name on this lan, or null. */
     public @Nullable Node node(String node) {
         for (Node candidate : nodes) {

@@ -1,6 +1,7 @@
 package safekit.core.config.cluster;
 
 import java.util.regex.Pattern;
+import safekit.core.config.xml.ElementReader;
 
 /**
  * Checks the names of nodes, lans and labels. They become parts of resource names, of file names
@@ -16,5 +17,10 @@ public final class Names {
 
     public static boolean isValid(String name) {
         return NAME.matcher(name).matches();
+    }
+
+    /** Reports the attribute if its value is not a valid name. */
+    public static void check(ElementReader reader, String attribute) {
+        reader.expect(attribute, isValid(reader.text(attribute, "")), EXPECTED);
     }
 }

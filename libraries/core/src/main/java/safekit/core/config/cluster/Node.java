@@ -2,6 +2,7 @@ package safekit.core.config.cluster;
 
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.HostAddress;
+import safekit.core.config.xml.Setting;
 import safekit.core.config.xml.Source;
 
 /**
@@ -9,7 +10,10 @@ import safekit.core.config.xml.Source;
  * of its own interface if that is another one, behind NAT.
  */
 public record Node(
-        String name, HostAddress address, @Nullable HostAddress localAddress, Source source) {
+        @Setting(name = "name", required = true) String name,
+        @Setting(name = "addr", required = true) HostAddress address,
+        @Setting(name = "laddr") @Nullable HostAddress localAddress,
+        Source source) {
 
     /** The address of the node's own interface, by which the node also recognises itself. */
     public HostAddress ownAddress() {

@@ -1,7 +1,6 @@
 package safekit.core.config.init;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.Findings;
@@ -9,6 +8,7 @@ import safekit.core.config.IpAddress;
 import safekit.core.config.Word;
 import safekit.core.config.module.replication.Image;
 import safekit.core.config.xml.ElementReader;
+import safekit.core.config.xml.Setting;
 import safekit.core.config.xml.XmlElement;
 
 /**
@@ -20,7 +20,12 @@ import safekit.core.config.xml.XmlElement;
  * @param when it is asked for only if this other parameter has a value, or after a "!" has none
  */
 public record TemplateParameter(
-        String name, String label, Type type, List<String> choices, Use use, String when) {
+        @Setting(name = "name", required = true) String name,
+        @Setting(name = "label") String label,
+        @Setting(name = "type", byDefault = "text") Type type,
+        @Setting(name = "choices") List<String> choices,
+        @Setting(name = "use", byDefault = "required") Use use,
+        @Setting(name = "when") String when) {
     public static final String VIRTUAL_IP = "VIRTUAL_IP";
     public static final String DIRECTORY = "DIRECTORY";
     public static final String SERVICES = "SERVICES";
@@ -60,11 +65,6 @@ public record TemplateParameter(
             this.expected = expected;
         }
 
-        @Override
-        public String word() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-
         private boolean accepts(String value) {
             return switch (this) {
                 case TEXT -> true;
@@ -83,12 +83,7 @@ public record TemplateParameter(
     public enum Use implements Word {
         REQUIRED,
         OPTIONAL,
-        ADVANCED;
-
-        @Override
-        public String word() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        ADVANCED
     }
 
     static TemplateParameter read(XmlElement element, Findings findings) {
@@ -98,13 +93,11 @@ public record TemplateParameter(
             reader.invalid("name", name, "a letter, followed by letters, digits and _", "");
         }
         var parameter =
-                new TemplateParameter(
-                        name,
-                        reader.text("label", defaultLabel(name)),
-                        reader.choice("type", Type.TEXT),
-                        TypedAnswers.services(reader.text("choices", "")),
-                        reader.choice("use", Use.REQUIRED),
-                        reader.text("when", ""));
+                reader.as(TemplateParameter.class)
+                        .set("name", name)
+                        .byDefault("label", defaultLabel(name))
+                        .parse("choices", TypedAnswers::services)
+                        .read();
         reader.finish();
         return parameter;
     }

@@ -5,12 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import safekit.core.config.DurationUnit;
-import safekit.core.config.Findings;
 import safekit.core.config.Position;
 import safekit.core.config.Spelling;
 import safekit.core.config.xml.ElementReader;
 import safekit.core.config.xml.Source;
-import safekit.core.config.xml.XmlElement;
 import safekit.core.config.xml.XmlText;
 import safekit.core.ha.failover.LuaRules;
 import safekit.core.ha.failover.RuleParser;
@@ -21,20 +19,19 @@ import safekit.core.ha.failover.RuleText;
 final class FailoverReader {
     private static final String LUA_MARK = "--Lua Rules";
 
-    private final Findings findings;
+    private FailoverReader() {}
 
-    FailoverReader(Findings findings) {
-        this.findings = findings;
-    }
-
-    Failover failover(XmlElement element) {
-        ElementReader reader = new ElementReader(element, findings);
-        boolean extendsDefaults = reader.yesNo("extends", true);
-        Duration period =
-                reader.duration("period", DurationUnit.MILLISECOND, RuleSet.PERIOD.toMillis());
-        Duration handleTime =
-                reader.durationOrZero(
-                        "handle_time", DurationUnit.MILLISECOND, RuleSet.HANDLE_TIME.toMillis());
+    static Failover failover(ElementReader reader) {
+        List<Failover.Line> lines = new ArrayList<>();
+        reader.texts().forEach(text -> lines.addAll(section(reader, text)));
+        Failover failover =
+                reader.as(Failover.class)
+                        .byDefault("period", RuleSet.PERIOD)
+                        .byDefault("handle_time", RuleSet.HANDLE_TIME)
+                        .set("lines", lines)
+                        .read();
+        Duration period = failover.period();
+        Duration handleTime = failover.handleTime();
         if (handleTime.toMillis() % period.toMillis() != 0) {
             reader.invalid(
                     "handle_time",
@@ -42,13 +39,10 @@ final class FailoverReader {
                     "a multiple of period, which is " + DurationUnit.MILLISECOND.format(period),
                     "");
         }
-        List<Failover.Line> lines = new ArrayList<>();
-        reader.texts().forEach(text -> lines.addAll(section(text)));
-        reader.finishWithTexts();
-        return new Failover(extendsDefaults, period, handleTime, lines, reader.source());
+        return failover;
     }
 
-    private List<Failover.Line> section(XmlText section) {
+    private static List<Failover.Line> section(ElementReader reader, XmlText section) {
         String text = section.text();
         RuleText rules = isLua(text) ? LuaRules.run(text) : RuleParser.parse(text);
         IntFunction<Position> positions = section.positions();
@@ -58,9 +52,9 @@ final class FailoverReader {
             String why = problem.expected().isEmpty() ? "" : "expected: " + problem.expected();
             String hint = Spelling.hint(problem.word(), problem.known());
             if (problem.refused()) {
-                findings.error(at, what, why, hint);
+                reader.findings().error(at, what, why, hint);
             } else {
-                findings.warning(at, what, why, hint);
+                reader.findings().warning(at, what, why, hint);
             }
         }
         return rules.statements().stream()

@@ -19,6 +19,8 @@ import safekit.core.config.module.replication.Rfs;
 import safekit.core.config.module.replication.RfsReader;
 import safekit.core.config.module.service.Mode;
 import safekit.core.config.module.service.Service;
+import safekit.core.config.xml.Child;
+import safekit.core.config.xml.ElementReader;
 import safekit.core.config.xml.Source;
 
 /**
@@ -29,15 +31,15 @@ import safekit.core.config.xml.Source;
 public record ModuleConfig(
         List<Macro> macros,
         Service service,
-        @Nullable Heart heart,
-        @Nullable Farm farm,
-        @Nullable VirtualIp vip,
-        @Nullable Rfs rfs,
-        @Nullable User user,
-        @Nullable VirtualHost vhost,
-        @Nullable Errd errd,
-        List<Checker> checkers,
-        @Nullable Failover failover,
+        @Child(name = "heart", live = true) @Nullable Heart heart,
+        @Child(name = "farm") @Nullable Farm farm,
+        @Child(name = "vip") @Nullable VirtualIp vip,
+        @Child(name = "rfs") @Nullable Rfs rfs,
+        @Child(name = "user", live = true) @Nullable User user,
+        @Child(name = "vhost") @Nullable VirtualHost vhost,
+        @Child(name = "errd", live = true) @Nullable Errd errd,
+        @Child(in = "check", live = true) List<Checker> checkers,
+        @Child(name = "failover") @Nullable Failover failover,
         Source source) {
     public ModuleConfig {
         macros = List.copyOf(macros);
@@ -53,7 +55,7 @@ public record ModuleConfig(
      * nodes still need the settings of their stream.
      */
     public Rfs replication() {
-        return rfs == null ? RfsReader.nothing() : rfs;
+        return rfs == null ? RfsReader.rfs(ElementReader.empty()) : rfs;
     }
 
     /** The replicated directories; empty without {@code <rfs>}. */

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import safekit.core.config.DurationUnit;
 import safekit.core.config.Findings;
 import safekit.core.config.Parsed;
 import safekit.core.config.Spelling;
@@ -13,7 +12,6 @@ import safekit.core.config.module.application.ScriptReader;
 import safekit.core.config.module.checker.CheckerReader;
 import safekit.core.config.module.network.NetworkReader;
 import safekit.core.config.module.replication.RfsReader;
-import safekit.core.config.module.service.BootSetting;
 import safekit.core.config.module.service.DefaultPrim;
 import safekit.core.config.module.service.Mode;
 import safekit.core.config.module.service.Service;
@@ -102,14 +100,10 @@ public final class ModuleReader {
 
     private @Nullable ModuleConfig module(XmlElement safe) {
         ElementReader reader = new ElementReader(safe, findings);
-        reader.children("macro");
+        List<XmlElement> definitions = reader.children("macro");
         XmlElement service = reader.child("service");
         reader.finish();
-        for (XmlElement child : safe.children()) {
-            if (child.name().equals("macro")) {
-                macro(child, service);
-            }
-        }
+        definitions.forEach(each -> macro(each, service));
         if (service == null) {
             findings.error(
                     safe.at(),
@@ -125,11 +119,8 @@ public final class ModuleReader {
     private void macro(XmlElement element, @Nullable XmlElement service) {
         XmlElement expanded = expansion == null ? element : expansion.expand(element);
         ElementReader reader = new ElementReader(expanded, findings);
-        String name = reader.required("name");
-        String value = reader.text("value", "");
-        if (!reader.has("value")) {
-            reader.required("value");
-        }
+        Macro macro = reader.read(Macro.class);
+        String name = macro.name();
         reader.finish();
         if (expansion != null && expansion.isDefined(name)) {
             findings.warning(
@@ -146,58 +137,42 @@ public final class ModuleReader {
                     "move it before <service>");
         }
         if (expansion != null) {
-            expansion.define(name, value);
+            expansion.define(name, macro.value());
         }
-        macros.add(new Macro(name, value, reader.source()));
+        macros.add(macro);
     }
 
     private ModuleConfig service(XmlElement element, Source source) {
         ElementReader reader = new ElementReader(element, findings);
-        boolean looksLikeFarm = !reader.children("farm").isEmpty();
-        Service service = attributes(reader, looksLikeFarm ? Mode.FARM : Mode.MIRROR);
-        NetworkReader networks = new NetworkReader(findings);
-        ScriptReader scripts = new ScriptReader(findings);
-        CheckerReader checkers = new CheckerReader(service.mode(), findings);
-        XmlElement heart = reader.child("heart");
-        XmlElement farm = reader.child("farm");
-        XmlElement rfs = reader.child("rfs");
-        XmlElement vip = reader.child("vip");
-        XmlElement user = reader.child("user");
-        XmlElement vhost = reader.child("vhost");
-        XmlElement errd = reader.child("errd");
-        List<XmlElement> checks = reader.children("check");
-        XmlElement failover = reader.child("failover");
+        // The message about an unknown element lists the known ones in this order.
+        List.of("farm", "heart", "rfs", "vip", "user", "vhost", "errd").forEach(reader::children);
+        Service service = attributes(reader);
+        ModuleConfig config =
+                reader.as(ModuleConfig.class)
+                        .set("macros", macros)
+                        .set("service", service)
+                        .set("checkers", CheckerReader.checkers(reader, service.mode()))
+                        .set("source", source)
+                        .child("heart", NetworkReader::heart)
+                        .child("farm", NetworkReader::farm)
+                        .child("vip", VipReader::vip)
+                        .child("rfs", RfsReader::rfs)
+                        .child("user", ScriptReader::user)
+                        .child("errd", ScriptReader::errd)
+                        .child("failover", FailoverReader::failover)
+                        .read();
         reader.finish();
-        return new ModuleConfig(
-                macros,
-                service,
-                heart == null ? null : networks.heart(heart),
-                farm == null ? null : networks.farm(farm),
-                vip == null ? null : new VipReader(findings).vip(vip),
-                rfs == null ? null : new RfsReader(findings).rfs(rfs),
-                user == null ? null : scripts.user(user),
-                vhost == null ? null : scripts.vhost(vhost),
-                errd == null ? null : scripts.errd(errd),
-                checkers.checkers(checks),
-                failover == null ? null : new FailoverReader(findings).failover(failover),
-                source);
+        return config;
     }
 
-    private static Service attributes(ElementReader reader, Mode likely) {
-        Mode mode = reader.requiredChoice("mode", likely);
-        boolean failover = reader.onOff("failover", true);
-        DefaultPrim defaultPrim =
-                new DefaultPrim(withoutHostname(reader.text("defaultprim", "alone")));
-        return new Service(
-                mode,
-                reader.choice("boot", BootSetting.IGNORE),
-                reader.durationOrZero("boot_delay", DurationUnit.SECOND, 0),
-                failover || mode != Mode.MIRROR,
-                mode == Mode.MIRROR ? defaultPrim : DefaultPrim.ALONE,
-                reader.integer("maxloop", 3, 0, 1_000_000),
-                reader.durationOrZero("loop_interval", DurationUnit.HOUR, 24),
-                reader.onOff("automatic_reboot", false),
-                reader.source());
+    private static Service attributes(ElementReader reader) {
+        var service = reader.as(Service.class);
+        service.byDefault("mode", reader.hasChild("farm") ? Mode.FARM : Mode.MIRROR);
+        service.parse("defaultprim", text -> new DefaultPrim(withoutHostname(text)));
+        if (service.read().mode() != Mode.MIRROR) {
+            service.set("failover", true).set("defaultprim", DefaultPrim.ALONE);
+        }
+        return service.read();
     }
 
     /**

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import safekit.core.config.xml.XmlAttribute;
+import java.util.stream.Stream;
+import safekit.core.config.xml.Child;
+import safekit.core.config.xml.Declaration;
+import safekit.core.config.xml.Setting;
 import safekit.core.config.xml.XmlElement;
 import safekit.core.config.xml.XmlText;
 
@@ -15,23 +18,8 @@ import safekit.core.config.xml.XmlText;
  */
 public final class StaticChanges {
     private static final List<String> DYNAMIC =
-            List.of(
-                    "safe/macro",
-                    "safe/service@boot",
-                    "safe/service@boot_delay",
-                    "safe/service@maxloop",
-                    "safe/service@loop_interval",
-                    "safe/service@automatic_reboot",
-                    "safe/service/heart",
-                    "safe/service/rfs@async",
-                    "safe/service/rfs@commit",
-                    "safe/service/rfs@nbrei",
-                    "safe/service/rfs@reitimeout",
-                    "safe/service/rfs@reidetail",
-                    "safe/service/rfs/flow",
-                    "safe/service/user",
-                    "safe/service/errd",
-                    "safe/service/check");
+            Stream.concat(Stream.of("safe/macro"), livePaths("safe/service", ModuleConfig.class))
+                    .toList();
 
     /**
      * The elements whose children have names, and an order that does not matter to a running
@@ -74,6 +62,35 @@ public final class StaticChanges {
                                         || path.startsWith(each + "@"));
     }
 
+    /** The paths of the attributes and elements that a record and its children declare as live. */
+    private static Stream<String> livePaths(String path, Class<?> type) {
+        if (type.isSealed()) {
+            return Stream.of(type.getPermittedSubclasses()).flatMap(each -> livePaths(path, each));
+        }
+        Child named = type.getAnnotation(Child.class);
+        String own = named == null ? path : below(path, named.name());
+        return type.isRecord()
+                ? Declaration.of(type).stream().flatMap(each -> livePaths(own, each))
+                : Stream.empty();
+    }
+
+    private static Stream<String> livePaths(String path, Declaration declared) {
+        Setting setting = declared.setting();
+        if (setting != null && setting.live()) {
+            return Stream.of(below(path, setting.in()) + "@" + setting.name());
+        }
+        Child child = declared.child();
+        if (child != null) {
+            String inner = below(below(path, child.in()), child.name());
+            return child.live() ? Stream.of(inner) : livePaths(inner, declared.type());
+        }
+        return declared.isGroup() ? livePaths(path, declared.type()) : Stream.empty();
+    }
+
+    private static String below(String path, String name) {
+        return name.isEmpty() ? path : path + "/" + name;
+    }
+
     private void compare(String path, XmlElement before, XmlElement after) {
         Set<String> names = new LinkedHashSet<>();
         before.attributes().forEach(attribute -> names.add(attribute.name()));
@@ -85,7 +102,7 @@ public final class StaticChanges {
         before.children().forEach(child -> children.add(child.name()));
         after.children().forEach(child -> children.add(child.name()));
         for (String child : children) {
-            children(path + "/" + child, named(before, child), named(after, child));
+            children(path + "/" + child, before.children(child), after.children(child));
         }
         String oldText = text(before);
         String newText = text(after);
@@ -95,8 +112,8 @@ public final class StaticChanges {
     }
 
     private void attribute(String path, XmlElement before, XmlElement after, String name) {
-        String oldValue = value(before, name);
-        String newValue = value(after, name);
+        String oldValue = before.value(name);
+        String newValue = after.value(name);
         if (!oldValue.equals(newValue)) {
             changes.add(new StaticChange(path, oldValue, newValue, after.placeOf(name)));
         }
@@ -138,7 +155,7 @@ public final class StaticChanges {
 
     /** A process and a service can have the same name. */
     private static List<String> identity(XmlElement element) {
-        return List.of(label(element), value(element, "service"));
+        return List.of(label(element), element.value("service"));
     }
 
     /**
@@ -149,15 +166,6 @@ public final class StaticChanges {
         return element.attributes().isEmpty()
                 ? "<" + element.name() + ">"
                 : element.attributes().getFirst().value();
-    }
-
-    private static List<XmlElement> named(XmlElement element, String name) {
-        return element.children().stream().filter(child -> child.name().equals(name)).toList();
-    }
-
-    private static String value(XmlElement element, String name) {
-        XmlAttribute attribute = element.attribute(name);
-        return attribute == null ? "" : attribute.value();
     }
 
     private static String text(XmlElement element) {

@@ -18,9 +18,9 @@
  * <p>The elements are in packages of their own: {@code service}, {@code network} ({@code <heart>},
  * {@code <farm>}, {@code <flow>}), {@code address} ({@code <vip>}), {@code replication} ({@code
  * <rfs>}), {@code application} ({@code <user>}, {@code <vhost>}, {@code <errd>}) and {@code
- * checker} ({@code <check>}). Each has records for what an element says, a {@code *Reader} that
- * makes them from the file, and an {@code *Xml} that writes them to the complete XML
- * (safeconf.xml), which gives the same records when it is read.
+ * checker} ({@code <check>}). Their records declare the attributes and children with
+ * {@code @Setting} and {@code @Child}, which drive both reading and the writing of safeconf.xml. A
+ * {@code *Reader} adds the checks that a declaration cannot express.
  *
  * <p>After changing an element or a default, run the tests with {@code -Drewrite=true}: {@code
  * ManualTest} then rewrites the tables in docs/manual, and other tests the stored {@code

@@ -2,18 +2,20 @@ package safekit.core.config.xml;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.DurationUnit;
 import safekit.core.config.Finding;
 import safekit.core.config.Findings;
+import safekit.core.config.HostAddress;
 import safekit.core.config.Position;
 import safekit.core.config.Severity;
 import safekit.core.config.Spelling;
-import safekit.core.config.Word;
 
 /**
  * Reads the attributes and children of one element with their types. A bad value becomes a finding,
@@ -26,11 +28,33 @@ public final class ElementReader {
     private final Findings findings;
     private final Set<String> knownAttributes = new LinkedHashSet<>();
     private final Set<String> knownChildren = new LinkedHashSet<>();
+    private final Map<String, ElementReader> sections = new HashMap<>();
+    private final List<ElementReader> childReaders = new ArrayList<>();
+    private boolean expectsText;
 
     /** Reads this element and adds findings to the collector. */
     public ElementReader(XmlElement element, Findings findings) {
         this.element = element;
         this.findings = findings;
+    }
+
+    /** A reader of an empty element, which yields all defaults and reports nothing. */
+    public static ElementReader empty() {
+        return new ElementReader(new XmlBuilder("", Source.NOWHERE).build(), new Findings(""));
+    }
+
+    /** Reads the element as a record that its declarations describe completely. */
+    public <T> T read(Class<T> type) {
+        return as(type).read();
+    }
+
+    /** Begins to read the element as a record that needs more than its declarations. */
+    public <T> RecordReader<T> as(Class<T> type) {
+        return new RecordReader<>(this, type);
+    }
+
+    public Findings findings() {
+        return findings;
     }
 
     /** The place of the element, for the record that is made from it. */
@@ -74,16 +98,6 @@ public final class ElementReader {
         return value;
     }
 
-    /** An attribute that is {@code on} or {@code off}. */
-    public boolean onOff(String attribute, boolean fallback) {
-        return oneOf(attribute, fallback, "on", "off");
-    }
-
-    /** An attribute that is {@code yes} or {@code no}. */
-    public boolean yesNo(String attribute, boolean fallback) {
-        return oneOf(attribute, fallback, "yes", "no");
-    }
-
     /** A whole number from {@code least} to {@code most}. */
     public int integer(String attribute, int fallback, int least, int most) {
         String value = raw(attribute);
@@ -101,27 +115,16 @@ public final class ElementReader {
         return fallback;
     }
 
-    /** A duration above zero. The fallback counts this unit. */
-    public Duration duration(String attribute, DurationUnit unit, long fallback) {
-        Duration duration = durationOrZero(attribute, unit, fallback);
-        if (!duration.isZero() || fallback == 0) {
-            return duration;
-        }
-        String value = text(attribute, "0");
-        invalid(attribute, value, "more than 0", "");
-        return unit.times(fallback);
-    }
-
-    /** A duration that may be zero. The fallback counts this unit. */
-    public Duration durationOrZero(String attribute, DurationUnit unit, long fallback) {
+    /** Returns null if the attribute is missing or invalid. */
+    public @Nullable Duration duration(String attribute, DurationUnit unit, boolean mayBeZero) {
         String value = raw(attribute);
         if (value == null) {
-            return unit.times(fallback);
+            return null;
         }
         DurationUnit.Amount amount = unit.parse(value);
         if (amount == null) {
             findings.error(placeOf(attribute), unit.refusal(value, attribute));
-            return unit.times(fallback);
+            return null;
         }
         if (amount.truncated()) {
             findings.warning(
@@ -131,22 +134,68 @@ public final class ElementReader {
                     "the attribute counts whole units of '" + unit.symbol() + "'",
                     "");
         }
+        if (amount.duration().isZero() && !mayBeZero) {
+            invalid(attribute, value, "more than 0", "");
+            return null;
+        }
         return amount.duration();
     }
 
-    /** One of the words of this enum, or the fallback when the attribute is missing. */
-    public <E extends Enum<E> & Word> E choice(String attribute, E fallback) {
+    /** The index of the value among these words. */
+    int choice(String attribute, List<String> words, int fallback) {
         String value = raw(attribute);
-        return value == null ? fallback : oneOf(attribute, value, fallback);
+        if (value != null && !words.contains(value)) {
+            invalid(attribute, value, String.join(", ", words), Spelling.hint(value, words));
+            return fallback;
+        }
+        return value == null ? fallback : words.indexOf(value);
     }
 
-    /**
-     * One of the words of this enum. A missing attribute is an error, and the stand-in takes its
-     * place.
-     */
-    public <E extends Enum<E> & Word> E requiredChoice(String attribute, E standIn) {
-        String value = required(attribute);
-        return value.isEmpty() ? standIn : oneOf(attribute, value, standIn);
+    HostAddress address(String attribute, String text) {
+        HostAddress address = HostAddress.parse(text);
+        expect(attribute, address != null, "an IP address or a name");
+        return address == null ? HostAddress.UNREADABLE : address;
+    }
+
+    /** Reports the attribute's value unless it is valid, empty or missing. */
+    public void expect(String attribute, boolean valid, String expected) {
+        String value = text(attribute, "");
+        if (!valid && !value.isEmpty()) {
+            invalid(attribute, value, expected, "");
+        }
+    }
+
+    /** Accepts these attributes with a warning that they are ignored. */
+    public void ignore(String why, String... attributes) {
+        for (String attribute : attributes) {
+            if (has(attribute)) {
+                findings.warning(
+                        placeOf(attribute),
+                        "the attribute %s of <%s> is ignored".formatted(attribute, element.name()),
+                        why,
+                        "remove it");
+            }
+        }
+    }
+
+    /** Adds a notice if the element has this attribute. */
+    public void withoutEffect(String attribute, String why) {
+        if (has(attribute)) {
+            findings.notice(
+                    placeOf(attribute), "the attribute " + attribute + " has no effect", why);
+        }
+    }
+
+    public void error(String what, String why, String howToCorrect) {
+        findings.error(element.at(), what, why, howToCorrect);
+    }
+
+    public void errorAt(String attribute, String what, String why, String howToCorrect) {
+        findings.error(placeOf(attribute), what, why, howToCorrect);
+    }
+
+    public void warningAt(String attribute, String what, String why, String howToCorrect) {
+        findings.warning(placeOf(attribute), what, why, howToCorrect);
     }
 
     /** Reports a bad value in the common form. */
@@ -167,7 +216,7 @@ public final class ElementReader {
     /** All children with this name. */
     public List<XmlElement> children(String name) {
         knownChildren.add(name);
-        return element.children().stream().filter(child -> child.name().equals(name)).toList();
+        return element.children(name);
     }
 
     /** The child with this name, or null. A second one is an error. */
@@ -183,25 +232,42 @@ public final class ElementReader {
         return found.isEmpty() ? null : found.getFirst();
     }
 
+    public boolean hasChild(String name) {
+        return !children(name).isEmpty();
+    }
+
+    /** New readers for all children with this name. */
+    public List<ElementReader> each(String name) {
+        return children(name).stream().map(this::open).toList();
+    }
+
+    /** The reader of the only child with this name; {@link #empty} if there is none. */
+    public ElementReader section(String name) {
+        return sections.computeIfAbsent(
+                name,
+                _ -> {
+                    XmlElement only = child(name);
+                    return only == null ? empty() : open(only);
+                });
+    }
+
+    /** A reader for a child, which is finished together with this one. */
+    public ElementReader open(XmlElement child) {
+        childReaders.add(new ElementReader(child, findings));
+        return childReaders.getLast();
+    }
+
     /** All texts that are not blank. Only for elements whose text has a meaning. */
     public List<XmlText> texts() {
+        expectsText = true;
         return element.texts().stream().filter(text -> !text.isBlank()).toList();
     }
 
-    /** Reports all attributes, children and texts that nobody asked for. */
+    /**
+     * Reports all attributes, children and texts that nobody asked for, here and in the children.
+     */
     public void finish() {
-        finishWithTexts();
-        for (XmlText text : texts()) {
-            findings.error(
-                    text.at(),
-                    "<%s> holds text".formatted(element.name()),
-                    "it has attributes and children only",
-                    "remove the text, or make it a comment");
-        }
-    }
-
-    /** Reports all attributes and children that nobody asked for. The texts have been read. */
-    public void finishWithTexts() {
+        childReaders.forEach(ElementReader::finish);
         for (XmlAttribute attribute : element.attributes()) {
             if (!knownAttributes.contains(attribute.name())) {
                 findings.warning(
@@ -215,6 +281,15 @@ public final class ElementReader {
         for (XmlElement child : element.children()) {
             if (!knownChildren.contains(child.name())) {
                 unknownChild(child);
+            }
+        }
+        if (!expectsText) {
+            for (XmlText text : texts()) {
+                findings.error(
+                        text.at(),
+                        "<%s> holds text".formatted(element.name()),
+                        "it has attributes and children only",
+                        "remove the text, or make it a comment");
             }
         }
     }
@@ -231,7 +306,7 @@ public final class ElementReader {
                 Spelling.hint(child.name(), knownChildren));
     }
 
-    private boolean oneOf(String attribute, boolean fallback, String yes, String no) {
+    boolean flag(String attribute, boolean fallback, String yes, String no) {
         String value = raw(attribute);
         if (value != null && !value.equals(yes) && !value.equals(no)) {
             invalid(attribute, value, yes + " or " + no, meant(value, yes, no));
@@ -246,18 +321,6 @@ public final class ElementReader {
             case "off", "no", "false", "0" -> "did you mean '" + no + "'?";
             default -> Spelling.hint(value, List.of(yes, no));
         };
-    }
-
-    private <E extends Enum<E> & Word> E oneOf(String attribute, String value, E fallback) {
-        List<String> words = new ArrayList<>();
-        for (E candidate : fallback.getDeclaringClass().getEnumConstants()) {
-            if (candidate.word().equals(value)) {
-                return candidate;
-            }
-            words.add(candidate.word());
-        }
-        invalid(attribute, value, String.join(", ", words), Spelling.hint(value, words));
-        return fallback;
     }
 
     private @Nullable String raw(String attribute) {

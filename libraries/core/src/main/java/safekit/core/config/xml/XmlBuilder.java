@@ -1,15 +1,17 @@
 package safekit.core.config.xml;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import safekit.core.config.Position;
 
 /** Builds an element from a record. Places are those where the record was written. */
 public final class XmlBuilder {
-    private final String name;
+    private String name;
     private final Source source;
-    private final List<XmlAttribute> attributes = new ArrayList<>();
-    private final List<XmlElement> children = new ArrayList<>();
+    private final Map<String, XmlAttribute> attributes = new LinkedHashMap<>();
+    private final List<XmlBuilder> children = new ArrayList<>();
     private final List<XmlText> texts = new ArrayList<>();
 
     /** An element without attributes and children. */
@@ -18,38 +20,38 @@ public final class XmlBuilder {
         this.source = source;
     }
 
+    /** Appends an attribute, or replaces its value in place. */
     public XmlBuilder set(String attribute, String value) {
         Position at = source.of(attribute);
-        attributes.add(new XmlAttribute(attribute, value, at, at));
+        attributes.put(attribute, new XmlAttribute(attribute, value, at, at));
         return this;
     }
 
-    /** Adds an attribute with a number. */
-    public XmlBuilder set(String attribute, long value) {
-        return set(attribute, String.valueOf(value));
-    }
-
-    /** Adds an attribute with {@code on} or {@code off}. */
-    public XmlBuilder setOnOff(String attribute, boolean value) {
-        return set(attribute, value ? "on" : "off");
-    }
-
-    public XmlBuilder setUnlessEmpty(String attribute, String value) {
-        return value.isEmpty() ? this : set(attribute, value);
-    }
-
-    public XmlBuilder setUnlessZero(String attribute, long value) {
-        return value == 0 ? this : set(attribute, value);
-    }
-
-    public XmlBuilder add(XmlElement child) {
-        children.add(child);
+    public XmlBuilder remove(String attribute) {
+        attributes.remove(attribute);
         return this;
     }
 
-    public XmlBuilder addAll(List<XmlElement> several) {
-        children.addAll(several);
-        return this;
+    public void rename(String other) {
+        name = other;
+    }
+
+    /** Appends a child and returns it. */
+    public XmlBuilder add(String child, Source from) {
+        children.add(new XmlBuilder(child, from));
+        return children.getLast();
+    }
+
+    XmlBuilder addWrapper(String child) {
+        return add(child, source);
+    }
+
+    /** The child with this name, which is appended if there is none. */
+    XmlBuilder section(String child) {
+        return children.stream()
+                .filter(each -> each.name.equals(child))
+                .findFirst()
+                .orElseGet(() -> add(child, Source.NOWHERE));
     }
 
     /** Adds a CDATA section. */
@@ -60,6 +62,7 @@ public final class XmlBuilder {
 
     /** The finished element. */
     public XmlElement build() {
-        return new XmlElement(name, attributes, children, texts, source.at());
+        List<XmlElement> built = children.stream().map(XmlBuilder::build).toList();
+        return new XmlElement(name, List.copyOf(attributes.values()), built, texts, source.at());
     }
 }

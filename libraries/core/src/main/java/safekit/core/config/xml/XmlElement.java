@@ -31,6 +31,16 @@ public record XmlElement(
         return null;
     }
 
+    /** The value of the attribute; empty if the element does not have it. */
+    public String value(String attribute) {
+        XmlAttribute found = attribute(attribute);
+        return found == null ? "" : found.value();
+    }
+
+    public List<XmlElement> children(String tag) {
+        return children.stream().filter(child -> child.name().equals(tag)).toList();
+    }
+
     /** The place of the attribute's name, or of the element when it has no such attribute. */
     public Position placeOf(String attribute) {
         XmlAttribute found = attribute(attribute);

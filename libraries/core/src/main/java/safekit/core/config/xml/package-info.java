@@ -8,8 +8,11 @@
  *       element with their types, and reports unknown ones.
  *   <li>{@link safekit.core.config.xml.Source}: the place that a record keeps; it does not count
  *       for equality.
- *   <li>{@link safekit.core.config.xml.XmlBuilder}, {@link safekit.core.config.xml.XmlPrinter}:
- *       make a tree from records, and a text from a tree.
+ *   <li>{@link safekit.core.config.xml.Setting}, {@link safekit.core.config.xml.Child}: declare the
+ *       XML form of a record. {@link safekit.core.config.xml.Declaration} lists them.
+ *   <li>{@link safekit.core.config.xml.RecordReader}, {@link safekit.core.config.xml.RecordWriter}:
+ *       convert between elements and such records.
+ *   <li>{@link safekit.core.config.xml.XmlPrinter}: makes a text from a tree.
  * </ul>
  */
 package safekit.core.config.xml;

@@ -3,12 +3,11 @@ package safekit.core.config.module;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import safekit.core.config.module.checker.Checker;
-import safekit.core.config.module.checker.CheckerXml;
+import safekit.core.config.xml.XmlElement;
 
 /** What must hold for every kind of checker. The tests of the manual use the same examples. */
 class CheckerKindsTest {
@@ -30,7 +29,7 @@ class CheckerKindsTest {
         };
     }
 
-    private static List<Checker> checkers() {
+    private static ModuleConfig config() {
         String module =
                 """
                 <safe><service mode="mirror">
@@ -38,18 +37,19 @@ class CheckerKindsTest {
                 </service></safe>
                 """
                         .formatted(EXAMPLES);
-        return ModuleReader.read("userconfig.xml", module, Map.of()).usable().checkers();
+        return ModuleReader.read("userconfig.xml", module, Map.of()).usable();
     }
 
     @Test
     void each_element_is_read_as_its_own_kind() {
-        assertThat(checkers()).map(Checker::kind).containsExactly(Checker.Kind.values());
+        assertThat(config().checkers()).map(Checker::kind).containsExactly(Checker.Kind.values());
     }
 
     /** The rule generated for an action is named after that letter, as in {@code t_web}. */
     @Test
     void the_tags_of_kinds_with_an_action_begin_with_different_letters() {
-        assertThat(CheckerXml.check(checkers()).children())
+        XmlElement service = ModuleXml.tree(config()).children().getFirst();
+        assertThat(service.children().getLast().children())
                 .filteredOn(element -> element.attribute("action") != null)
                 .map(element -> element.name().charAt(0))
                 .isNotEmpty()

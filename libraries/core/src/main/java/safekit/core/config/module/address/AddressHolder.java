@@ -2,6 +2,8 @@ package safekit.core.config.module.address;
 
 import java.util.List;
 import safekit.core.config.Word;
+import safekit.core.config.xml.Child;
+import safekit.core.config.xml.Setting;
 import safekit.core.config.xml.Source;
 
 /**
@@ -15,37 +17,25 @@ public sealed interface AddressHolder {
     Source source();
 
     /** {@code <real_interface>}: further addresses of the interface itself. */
-    record Real(List<AddressConfig> addresses, Source source) implements AddressHolder {
-        public Real {
-            addresses = List.copyOf(addresses);
-        }
-    }
+    @Child(name = "real_interface")
+    record Real(@Child(name = "virtual_addr") List<AddressConfig> addresses, Source source)
+            implements AddressHolder {}
 
     /**
      * {@code <virtual_interface>}: addresses that several nodes share. If {@code mac} is empty, the
      * MAC address follows from the first IP address.
      */
-    record Virtual(Type type, String mac, List<AddressConfig> addresses, Source source)
-            implements AddressHolder {
-        public Virtual {
-            addresses = List.copyOf(addresses);
-        }
-    }
+    @Child(name = "virtual_interface")
+    record Virtual(
+            @Setting(name = "type", byDefault = "vmac_directed") Type type,
+            @Setting(name = "addr") String mac,
+            @Child(name = "virtual_addr") List<AddressConfig> addresses,
+            Source source)
+            implements AddressHolder {}
 
     /** How clients reach a farm's address; docs/manual/addresses.md compares the two types. */
     enum Type implements Word {
-        VMAC_DIRECTED("vmac_directed"),
-        VMAC_INVISIBLE("vmac_invisible");
-
-        private final String word;
-
-        Type(String word) {
-            this.word = word;
-        }
-
-        @Override
-        public String word() {
-            return word;
-        }
+        VMAC_DIRECTED,
+        VMAC_INVISIBLE
     }
 }

@@ -2,6 +2,8 @@ package safekit.core.config.module.address;
 
 import java.time.Duration;
 import java.util.List;
+import safekit.core.config.xml.Child;
+import safekit.core.config.xml.Setting;
 import safekit.core.config.xml.Source;
 
 /**
@@ -10,17 +12,13 @@ import safekit.core.config.xml.Source;
  * every {@code arpInterval}, for {@code arpElapse}.
  */
 public record InterfaceConfig(
-        String name,
-        boolean check,
-        boolean arpReroute,
-        Duration arpInterval,
-        Duration arpElapse,
-        List<AddressHolder> holders,
+        @Setting(name = "name") String name,
+        @Setting(name = "check", byDefault = "on") boolean check,
+        @Setting(name = "arpreroute", byDefault = "off") boolean arpReroute,
+        @Setting(name = "arpinterval", byDefault = "60") Duration arpInterval,
+        @Setting(name = "arpelapse", byDefault = "1200", min = 0) Duration arpElapse,
+        @Child List<AddressHolder> holders,
         Source source) {
-    public InterfaceConfig {
-        holders = List.copyOf(holders);
-    }
-
     /** The virtual addresses in the order of the file. */
     public List<AddressConfig> addresses() {
         return holders.stream().flatMap(holder -> holder.addresses().stream()).toList();

@@ -3,85 +3,39 @@ package safekit.core.config.module.address;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import safekit.core.config.DurationUnit;
-import safekit.core.config.Findings;
 import safekit.core.config.HostAddress;
 import safekit.core.config.IpAddress;
 import safekit.core.config.cluster.Names;
 import safekit.core.config.xml.ElementReader;
-import safekit.core.config.xml.XmlElement;
 
 /** Reads {@code <vip>}. */
 public final class VipReader {
     private static final String ADDRESS_EXPECTED = "an IPv4 or IPv6 address or a name";
 
-    private final Findings findings;
+    private VipReader() {}
 
-    public VipReader(Findings findings) {
-        this.findings = findings;
+    public static VirtualIp vip(ElementReader reader) {
+        return reader.as(VirtualIp.class)
+                .child("interface", VipReader::networkInterface)
+                .child("group", VipReader::group)
+                .read();
     }
 
-    public VirtualIp vip(XmlElement element) {
-        ElementReader reader = new ElementReader(element, findings);
-        boolean tcpReset = reader.onOff("tcpreset", true);
-        boolean scriptControl = reader.onOff("scriptcontrol", false);
-        List<InterfaceConfig> interfaces = new ArrayList<>();
-        XmlElement interfaceList = reader.child("interface_list");
-        if (interfaceList != null) {
-            ElementReader listReader = new ElementReader(interfaceList, findings);
-            listReader
-                    .children("interface")
-                    .forEach(each -> interfaces.add(networkInterface(each)));
-            listReader.finish();
-        }
-        List<Group> groups = new ArrayList<>();
-        XmlElement groupList = reader.child("loadbalancing_list");
-        if (groupList != null) {
-            ElementReader listReader = new ElementReader(groupList, findings);
-            listReader.children("group").forEach(each -> groups.add(group(each)));
-            listReader.finish();
-        }
-        reader.finish();
-        return new VirtualIp(tcpReset, scriptControl, interfaces, groups, reader.source());
-    }
-
-    private InterfaceConfig networkInterface(XmlElement element) {
-        ElementReader reader = new ElementReader(element, findings);
+    private static InterfaceConfig networkInterface(ElementReader reader) {
         List<AddressHolder> holders = new ArrayList<>();
-        for (XmlElement real : reader.children("real_interface")) {
-            ElementReader realReader = new ElementReader(real, findings);
-            holders.add(new AddressHolder.Real(addresses(realReader), realReader.source()));
-            realReader.finish();
+        for (ElementReader real : reader.each("real_interface")) {
+            holders.add(holder(real, AddressHolder.Real.class));
         }
-        for (XmlElement virtual : reader.children("virtual_interface")) {
-            holders.add(virtual(virtual));
+        for (ElementReader virtual : reader.each("virtual_interface")) {
+            var holder = holder(virtual, AddressHolder.Virtual.class);
+            String expected = "six bytes of a unicast MAC, as 5A:FE:01:02:03:04";
+            virtual.expect("addr", isUnicastMac(holder.mac()), expected);
+            holders.add(holder);
         }
-        InterfaceConfig read =
-                new InterfaceConfig(
-                        reader.text("name", ""),
-                        reader.onOff("check", true),
-                        reader.onOff("arpreroute", false),
-                        reader.duration("arpinterval", DurationUnit.SECOND, 60),
-                        reader.durationOrZero("arpelapse", DurationUnit.SECOND, 1200),
-                        holders,
-                        reader.source());
-        if (!read.name().isEmpty() && !read.name().matches("[^\\s/]{1,15}")) {
-            reader.invalid("name", read.name(), "the name of a network interface", "");
-        }
-        reader.finish();
+        InterfaceConfig read = reader.as(InterfaceConfig.class).set("holders", holders).read();
+        reader.expect(
+                "name", read.name().matches("[^\\s/]{1,15}"), "the name of a network interface");
         return read;
-    }
-
-    private AddressHolder virtual(XmlElement element) {
-        ElementReader reader = new ElementReader(element, findings);
-        AddressHolder.Type type = reader.choice("type", AddressHolder.Type.VMAC_DIRECTED);
-        String mac = reader.text("addr", "");
-        if (!mac.isEmpty() && !isUnicastMac(mac)) {
-            reader.invalid("addr", mac, "six bytes of a unicast MAC, as 5A:FE:01:02:03:04", "");
-        }
-        List<AddressConfig> addresses = addresses(reader);
-        reader.finish();
-        return new AddressHolder.Virtual(type, mac, addresses, reader.source());
     }
 
     private static boolean isUnicastMac(String mac) {
@@ -89,42 +43,29 @@ public final class VipReader {
         return sixBytes && (Integer.parseInt(mac.substring(0, 2), 16) & 1) == 0;
     }
 
-    private List<AddressConfig> addresses(ElementReader holder) {
-        List<AddressConfig> addresses = new ArrayList<>();
-        holder.children("virtual_addr").forEach(each -> addresses.add(address(each)));
-        if (addresses.isEmpty()) {
-            findings.error(
-                    holder.source().at(),
+    private static <T extends AddressHolder> T holder(ElementReader reader, Class<T> type) {
+        T holder = reader.as(type).child("virtual_addr", VipReader::address).read();
+        if (holder.addresses().isEmpty()) {
+            reader.error(
                     "the interface has no <virtual_addr>",
                     "",
                     "add <virtual_addr addr=\"...\" where=\"...\"/>");
         }
-        return addresses;
+        return holder;
     }
 
-    private AddressConfig address(XmlElement element) {
-        ElementReader reader = new ElementReader(element, findings);
-        String text = reader.required("addr");
-        HostAddress address = HostAddress.parse(text);
+    private static AddressConfig address(ElementReader reader) {
+        HostAddress address = HostAddress.parse(reader.required("addr"));
         IpAddress literal = address == null ? null : address.literal();
-        boolean bad = address == null || (literal != null && literal.isAny());
-        if (bad && !text.isEmpty()) {
-            reader.invalid("addr", text, ADDRESS_EXPECTED, "");
-        }
-        AddressConfig read =
-                new AddressConfig(
-                        address == null ? HostAddress.UNREADABLE : address,
-                        reader.requiredChoice("where", AddressConfig.Where.ONE_SIDE_ALIAS),
-                        reader.onOff("check", true),
-                        reader.onOff("connections", false),
-                        netmask(reader, literal),
-                        reader.source());
-        reader.finish();
-        return read;
+        boolean valid = address != null && (literal == null || !literal.isAny());
+        reader.expect("addr", valid, ADDRESS_EXPECTED);
+        return reader.as(AddressConfig.class)
+                .set("addr", address == null ? HostAddress.UNREADABLE : address)
+                .parse("netmask", text -> netmask(reader, text, literal))
+                .read();
     }
 
-    private int netmask(ElementReader reader, @Nullable IpAddress address) {
-        String text = reader.text("netmask", "");
+    private static int netmask(ElementReader reader, String text, @Nullable IpAddress address) {
         if (text.isEmpty()) {
             return -1;
         }
@@ -138,36 +79,20 @@ public final class VipReader {
         return length;
     }
 
-    private Group group(XmlElement element) {
-        ElementReader reader = new ElementReader(element, findings);
-        String name = reader.required("name");
-        if (!name.isEmpty() && !Names.isValid(name)) {
-            reader.invalid("name", name, Names.EXPECTED, "");
-        }
-        List<Group.Host> hosts = new ArrayList<>();
-        XmlElement cluster = reader.child("cluster");
-        if (cluster != null) {
-            ElementReader clusterReader = new ElementReader(cluster, findings);
-            clusterReader.children("host").forEach(each -> hosts.add(host(each)));
-            clusterReader.finish();
-        }
-        List<Group.Rule> rules = new ArrayList<>();
-        reader.children("rule").forEach(each -> rules.add(rule(each)));
-        reader.finish();
-        return new Group(name, hosts, rules, reader.source());
+    private static Group group(ElementReader reader) {
+        Names.check(reader, "name");
+        return reader.as(Group.class)
+                .child("host", VipReader::host)
+                .child("rule", VipReader::rule)
+                .read();
     }
 
-    private Group.Host host(XmlElement element) {
-        ElementReader reader = new ElementReader(element, findings);
-        String name = reader.required("name");
-        String text = reader.text("power", "1");
-        long power = power(text);
-        if (power < 0) {
-            String expected = "a whole number of at least 0, or a product such as 64*64";
-            reader.invalid("power", text, expected, "");
-        }
-        reader.finish();
-        return new Group.Host(name, Math.max(0, power), reader.source());
+    private static Group.Host host(ElementReader reader) {
+        var host = reader.as(Group.Host.class).parse("power", VipReader::power);
+        long power = host.read().power();
+        reader.expect(
+                "power", power >= 0, "a whole number of at least 0, or a product such as 64*64");
+        return host.set("power", Math.max(0, power)).read();
     }
 
     /**
@@ -189,22 +114,16 @@ public final class VipReader {
         return power;
     }
 
-    private Group.Rule rule(XmlElement element) {
-        ElementReader reader = new ElementReader(element, findings);
-        String address = reader.text("virtual_addr", Group.Rule.ANY_ADDRESS);
-        boolean any = address.equals(Group.Rule.ANY_ADDRESS);
-        if (!any && HostAddress.parse(address) == null) {
-            reader.invalid("virtual_addr", address, ADDRESS_EXPECTED + ", or *", "");
-        }
-        boolean anyPort = reader.text("port", "*").equals("*");
-        Group.Rule rule =
-                new Group.Rule(
-                        address,
-                        anyPort ? Group.Rule.ANY_PORT : reader.integer("port", 0, 1, 65535),
-                        reader.requiredChoice("proto", Group.Protocol.TCP),
-                        reader.requiredChoice("filter", Group.Filter.ON_ADDR),
-                        reader.source());
-        reader.finish();
+    private static Group.Rule rule(ElementReader reader) {
+        var rule = reader.as(Group.Rule.class).parse("port", text -> port(reader, text)).read();
+        String address = rule.virtualAddress();
+        boolean valid =
+                address.equals(Group.Rule.ANY_ADDRESS) || HostAddress.parse(address) != null;
+        reader.expect("virtual_addr", valid, ADDRESS_EXPECTED + ", or *");
         return rule;
+    }
+
+    private static int port(ElementReader reader, String text) {
+        return text.equals("*") ? Group.Rule.ANY_PORT : reader.integer("port", 0, 1, 65535);
     }
 }

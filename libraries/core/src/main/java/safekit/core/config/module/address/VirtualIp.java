@@ -1,6 +1,8 @@
 package safekit.core.config.module.address;
 
 import java.util.List;
+import safekit.core.config.xml.Child;
+import safekit.core.config.xml.Setting;
 import safekit.core.config.xml.Source;
 
 /**
@@ -8,16 +10,13 @@ import safekit.core.config.xml.Source;
  * farm.
  */
 public record VirtualIp(
-        boolean tcpReset,
-        boolean scriptControl,
-        List<InterfaceConfig> interfaces,
-        List<Group> groups,
+        @Setting(name = "tcpreset", byDefault = "on") boolean tcpReset,
+        @Setting(name = "scriptcontrol", byDefault = "off", omitDefault = true)
+                boolean scriptControl,
+        @Child(name = "interface", in = "interface_list", keepEmpty = true)
+                List<InterfaceConfig> interfaces,
+        @Child(name = "group", in = "loadbalancing_list") List<Group> groups,
         Source source) {
-    public VirtualIp {
-        interfaces = List.copyOf(interfaces);
-        groups = List.copyOf(groups);
-    }
-
     /** All virtual addresses in the order of the file. */
     public List<AddressConfig> addresses() {
         return interfaces.stream().flatMap(each -> each.addresses().stream()).toList();

@@ -1,6 +1,8 @@
 package safekit.core.config.module.application;
 
 import java.util.List;
+import safekit.core.config.xml.ElementReader;
+import safekit.core.config.xml.Setting;
 import safekit.core.config.xml.Source;
 
 /**
@@ -10,16 +12,16 @@ import safekit.core.config.xml.Source;
  * startAfter} counts polling cycles.
  */
 public record MonitoredProcess(
-        String name,
-        boolean service,
-        String nameExpression,
-        String argumentExpression,
-        int atLeast,
-        int atMost,
-        String action,
-        List<String> restartServices,
-        String activationClass,
-        int startAfter,
+        @Setting(name = "name", required = true) String name,
+        @Setting(name = "service", byDefault = "no") boolean service,
+        @Setting(name = "nameregex") String nameExpression,
+        @Setting(name = "argregex") String argumentExpression,
+        @Setting(name = "atleast", byDefault = "1", min = -1, max = 1_000_000) int atLeast,
+        @Setting(name = "atmax", byDefault = "-1", min = -1, max = 1_000_000) int atMost,
+        @Setting(name = "action", byDefault = "stopstart") String action,
+        @Setting(name = "restart_services") List<String> restartServices,
+        @Setting(name = "class", required = true) String activationClass,
+        @Setting(name = "start_after", byDefault = "0", min = 0, max = 1_000_000) int startAfter,
         Source source) {
     /** The actions that need no program of the user. */
     public static final List<String> ACTIONS = List.of("stopstart", "restart", "stop", "noaction");
@@ -31,8 +33,15 @@ public record MonitoredProcess(
     /** A systemd service that must run, with the defaults of {@code <proc>}. */
     public static MonitoredProcess ofService(
             String name, String action, String activationClass, Source source) {
-        return new MonitoredProcess(
-                name, true, "", "", 1, -1, action, List.of(), activationClass, 0, source);
+        return ElementReader.empty()
+                .as(MonitoredProcess.class)
+                .set("name", name)
+                .set("service", true)
+                .set("action", action)
+                .set("restart_services", List.of())
+                .set("class", activationClass)
+                .set("source", source)
+                .read();
     }
 
     /** Whether this is the service of that name, with or without the suffix {@code .service}. */

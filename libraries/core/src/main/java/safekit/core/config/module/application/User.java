@@ -4,24 +4,22 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import safekit.core.config.Word;
+import safekit.core.config.xml.Child;
+import safekit.core.config.xml.Setting;
 import safekit.core.config.xml.Source;
 
 /**
  * {@code <user>}: the settings of the module's scripts. Without this element no script ever runs.
  */
 public record User(
-        Duration niceStopTimeout,
-        Duration forceStopTimeout,
-        Logging logging,
-        int userLogSizeKilobytes,
-        List<Variable> variables,
+        @Setting(name = "nicestoptimeout", byDefault = "300") Duration niceStopTimeout,
+        @Setting(name = "forcestoptimeout", byDefault = "300") Duration forceStopTimeout,
+        @Setting(name = "logging", byDefault = "userlog") Logging logging,
+        @Setting(name = "userlogsize", byDefault = "2048") int userLogSizeKilobytes,
+        @Child(name = "var") List<Variable> variables,
         Source source) {
     /** The variable that lists the services which the scripts start and stop. */
     public static final String SERVICES = "SERVICES";
-
-    public User {
-        variables = List.copyOf(variables);
-    }
 
     /** The definition of {@link #SERVICES} that counts, which is the last. */
     public Optional<Variable> servicesVariable() {
@@ -37,21 +35,13 @@ public record User(
 
     /** Whether the output of scripts goes to userlog files. */
     public enum Logging implements Word {
-        USERLOG("userlog"),
-        NONE("none");
-
-        private final String word;
-
-        Logging(String word) {
-            this.word = word;
-        }
-
-        @Override
-        public String word() {
-            return word;
-        }
+        USERLOG,
+        NONE
     }
 
     /** {@code <var>}: an environment variable that every script gets. */
-    public record Variable(String name, String value, Source source) {}
+    public record Variable(
+            @Setting(name = "name", required = true) String name,
+            @Setting(name = "value", required = true, min = 0) String value,
+            Source source) {}
 }

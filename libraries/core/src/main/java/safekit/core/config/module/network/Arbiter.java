@@ -1,22 +1,36 @@
 package safekit.core.config.module.network;
 
+import static safekit.core.config.DurationUnit.MILLISECOND;
+
 import java.time.Duration;
 import safekit.core.base.BucketUrl;
+import safekit.core.config.xml.Setting;
 import safekit.core.config.xml.Source;
 
 /**
  * {@code <arbiter>}: the third node or the bucket that decides which node of a mirror may continue
  * alone.
  *
- * @param name the name of the node, or the URL of the bucket
  * @param timeout how long the primary waits for a heartbeat before it asks the arbiter
  */
-public record Arbiter(String name, Duration timeout, Source source) {
-    public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(2);
+public record Arbiter(
+        @Setting(name = "node") String node,
+        @Setting(name = "bucket") String bucket,
+        @Setting(name = "timeout", byDefault = "" + DEFAULT_MILLIS, unit = MILLISECOND)
+                Duration timeout,
+        Source source) {
+    private static final int DEFAULT_MILLIS = 2000;
+
+    public static final Duration DEFAULT_TIMEOUT = Duration.ofMillis(DEFAULT_MILLIS);
     public static final Duration MIN_TIMEOUT = Duration.ofMillis(500);
 
+    /** The name of the node, or the URL of the bucket. */
+    public String name() {
+        return bucket.isEmpty() ? node : bucket;
+    }
+
     public boolean isBucket() {
-        return BucketUrl.isMeant(name);
+        return BucketUrl.isMeant(name());
     }
 
     /** The attribute that holds this name. */

@@ -1,7 +1,11 @@
 package safekit.core.config.module.network;
 
+import static safekit.core.config.DurationUnit.MILLISECOND;
+
 import java.time.Duration;
 import java.util.List;
+import safekit.core.config.xml.Child;
+import safekit.core.config.xml.Setting;
 import safekit.core.config.xml.Source;
 
 /**
@@ -10,16 +14,12 @@ import safekit.core.config.xml.Source;
  * slostCount} are silent pulses after which the leader and any other node count as lost.
  */
 public record Farm(
-        int configuredPort,
-        Duration pulse,
-        int mlostCount,
-        int slostCount,
-        List<LanReference> lans,
+        @Setting(name = "port", max = 65535) int configuredPort,
+        @Setting(name = "pulse", byDefault = "100", unit = MILLISECOND) Duration pulse,
+        @Setting(name = "mlost_count", byDefault = "20", max = 1_000_000) int mlostCount,
+        @Setting(name = "slost_count", byDefault = "10", max = 1_000_000) int slostCount,
+        @Child(name = "lan") List<LanReference> lans,
         Source source) {
-    public Farm {
-        lans = List.copyOf(lans);
-    }
-
     /** The UDP port on which the nodes watch each other. */
     public int port(int moduleId) {
         return configuredPort == 0 ? ModulePorts.farm(moduleId) : configuredPort;

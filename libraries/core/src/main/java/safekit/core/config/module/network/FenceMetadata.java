@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.Findings;
 import safekit.core.config.Spelling;
-import safekit.core.config.xml.XmlAttribute;
 import safekit.core.config.xml.XmlElement;
 import safekit.core.config.xml.XmlReader;
 
@@ -57,32 +56,25 @@ public final class FenceMetadata {
 
     private static Map<String, XmlElement> byName(XmlElement agent, String list) {
         var found = new LinkedHashMap<String, XmlElement>();
-        agent.children().stream()
-                .filter(child -> child.name().equals(list))
+        agent.children(list).stream()
                 .flatMap(child -> child.children().stream())
-                .forEach(each -> found.put(attribute(each, "name"), each));
+                .forEach(each -> found.put(each.value("name"), each));
         return found;
-    }
-
-    private static String attribute(XmlElement element, String name) {
-        XmlAttribute attribute = element.attribute(name);
-        return attribute == null ? "" : attribute.value();
     }
 
     /** The parameters that are neither deprecated nor reserved for SafeKit. */
     public List<Setting> settings() {
         return parameters.values().stream()
-                .filter(each -> !attribute(each, "deprecated").equals("1"))
+                .filter(each -> !each.value("deprecated").equals("1"))
                 .map(FenceMetadata::setting)
-                .filter(each -> !FencingXml.RESERVED.contains(each.name()))
+                .filter(each -> !FencingReader.RESERVED.contains(each.name()))
                 .toList();
     }
 
     private static Setting setting(XmlElement parameter) {
-        String name = attribute(parameter, "name");
+        String name = parameter.value("name");
         String description =
-                parameter.children().stream()
-                        .filter(child -> child.name().equals("shortdesc"))
+                parameter.children("shortdesc").stream()
                         .flatMap(child -> child.texts().stream())
                         .map(each -> each.text())
                         .collect(Collectors.joining())
@@ -91,7 +83,7 @@ public final class FenceMetadata {
                 name,
                 description,
                 isRequired(parameter),
-                FencingXml.SECRET.matcher(name).matches());
+                FencingReader.SECRET.matcher(name).matches());
     }
 
     /** Whether the agent has this action. */
@@ -119,7 +111,7 @@ public final class FenceMetadata {
     private long seconds(Fencing.Device device, String name) {
         XmlElement declared = parameters.get(name);
         List<XmlElement> contents = declared == null ? List.of() : declared.children();
-        Stream<String> defaults = contents.stream().map(content -> attribute(content, "default"));
+        Stream<String> defaults = contents.stream().map(content -> content.value("default"));
         return Stream.concat(values(device, name), defaults)
                 .filter(value -> value.matches("[0-9]{1,6}"))
                 .mapToLong(Long::parseLong)
@@ -156,7 +148,7 @@ public final class FenceMetadata {
                 (name, declared) -> {
                     if (isRequired(declared)
                             && !given.contains(name)
-                            && !given.contains(attribute(declared, "obsoletes"))) {
+                            && !given.contains(declared.value("obsoletes"))) {
                         findings.error(
                                 device.source().at(),
                                 "the device of %s lacks the parameter '%s'"
@@ -170,10 +162,10 @@ public final class FenceMetadata {
 
     /** A deprecated name is required only as an alternative to the name that obsoletes it. */
     private static boolean isRequired(XmlElement parameter) {
-        return attribute(parameter, "required").equals("1")
-                && !attribute(parameter, "deprecated").equals("1")
+        return parameter.value("required").equals("1")
+                && !parameter.value("deprecated").equals("1")
                 && parameter.children().stream()
-                        .allMatch(content -> attribute(content, "default").isEmpty());
+                        .allMatch(content -> content.value("default").isEmpty());
     }
 
     private void checkActions(Fencing.Device device, Findings findings) {
@@ -190,7 +182,7 @@ public final class FenceMetadata {
         }
         // Agents that cut off a disk or a switch port must undo that on the node itself.
         XmlElement on = actions.get("on");
-        boolean fabric = on != null && attribute(on, "automatic").equals("1");
+        boolean fabric = on != null && on.value("automatic").equals("1");
         boolean optedIn =
                 values(device, "onfence_poweroff")
                         .anyMatch(value -> value.matches("(?i)1|yes|on|true"));

@@ -1,8 +1,12 @@
 package safekit.core.config.module.network;
 
+import static safekit.core.config.DurationUnit.MILLISECOND;
+
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import safekit.core.config.xml.Child;
+import safekit.core.config.xml.Setting;
 import safekit.core.config.xml.Source;
 
 /**
@@ -10,19 +14,15 @@ import safekit.core.config.xml.Source;
  * from the module's id.
  */
 public record Heart(
-        int configuredPort,
-        Duration pulse,
-        Duration timeout,
-        boolean permanentArp,
-        List<HeartbeatConfig> heartbeats,
-        @Nullable Arbiter arbiter,
-        @Nullable Fencing fencing,
-        @Nullable Watchdog watchdog,
+        @Setting(name = "port", max = 65535) int configuredPort,
+        @Setting(name = "pulse", byDefault = "700", unit = MILLISECOND) Duration pulse,
+        @Setting(name = "timeout", byDefault = "30000", unit = MILLISECOND) Duration timeout,
+        @Setting(name = "permanent_arp", byDefault = "on") boolean permanentArp,
+        @Child(name = "heartbeat") List<HeartbeatConfig> heartbeats,
+        @Child(name = "arbiter") @Nullable Arbiter arbiter,
+        @Child(name = "fencing") @Nullable Fencing fencing,
+        @Child(name = "watchdog") @Nullable Watchdog watchdog,
         Source source) {
-    public Heart {
-        heartbeats = List.copyOf(heartbeats);
-    }
-
     /** The interval of the fastest heartbeat. */
     public Duration shortestPulse() {
         return heartbeats.stream()

@@ -1,6 +1,9 @@
 package safekit.core.config.module.network;
 
+import static safekit.core.config.DurationUnit.MILLISECOND;
+
 import java.time.Duration;
+import safekit.core.config.xml.Setting;
 import safekit.core.config.xml.Source;
 
 /**
@@ -8,7 +11,11 @@ import safekit.core.config.xml.Source;
  * own it has the pulse and timeout of {@code <heart>}.
  */
 public record HeartbeatConfig(
-        LanReference lan, String ident, Duration pulse, Duration timeout, Source source) {
+        LanReference lan,
+        @Setting(name = "ident") String ident,
+        @Setting(name = "pulse", unit = MILLISECOND) Duration pulse,
+        @Setting(name = "timeout", unit = MILLISECOND) Duration timeout,
+        Source source) {
 
     /** The ident of the heartbeat whose network carries the replication. */
     public static final String FLOW = "flow";

@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.cluster.Lan;
 import safekit.core.config.cluster.Node;
+import safekit.core.config.xml.Child;
+import safekit.core.config.xml.Setting;
 import safekit.core.config.xml.Source;
 
 /**
@@ -14,11 +16,10 @@ import safekit.core.config.xml.Source;
  * cluster.xml. Files from before SafeKit 7.2 list the addresses of the servers instead; then the
  * name is empty.
  */
-public record LanReference(String name, List<LegacyServer> servers, Source source) {
-    public LanReference {
-        servers = List.copyOf(servers);
-    }
-
+public record LanReference(
+        @Setting(name = "name") String name,
+        @Child(name = "server") List<LegacyServer> servers,
+        Source source) {
     /** Whether the file lists servers, as before 7.2. */
     public boolean isLegacy() {
         return name.isEmpty() && !servers.isEmpty();
@@ -45,13 +46,10 @@ public record LanReference(String name, List<LegacyServer> servers, Source sourc
     /** Whether this node of the lan takes part. If the file lists servers, only they do. */
     public boolean means(Lan lan, String name) {
         Node node = lan.node(name);
-        return node != null
-                && (!isLegacy()
-                        || servers.stream()
-                                .anyMatch(
-                                        server ->
-                                                server.address()
-                                                        .key()
-                                                        .equals(node.address().key())));
+        if (node == null) {
+            return false;
+        }
+        String key = node.address().key();
+        return !isLegacy() || servers.stream().anyMatch(each -> each.address().key().equals(key));
     }
 }

@@ -1,63 +1,35 @@
 package safekit.core.config.module.replication;
 
-import java.util.ArrayList;
-import java.util.List;
-import safekit.core.config.Findings;
 import safekit.core.config.xml.ElementReader;
-import safekit.core.config.xml.XmlElement;
 
 /** Reads {@code <replicated>}. */
 final class DirectoryReader {
     private static final int LONGEST_PATH = 4095;
 
-    private final Findings findings;
+    private DirectoryReader() {}
 
-    DirectoryReader(Findings findings) {
-        this.findings = findings;
-    }
-
-    ReplicatedDirectory directory(XmlElement element) {
-        ElementReader reader = new ElementReader(element, findings);
-        String directory = absolute(reader);
-        String mode = reader.text("mode", "");
-        if (!mode.isEmpty() && !mode.equals("read_only")) {
-            reader.invalid("mode", mode, "read_only, or no such attribute", "");
-        }
-        List<String> mustExist = new ArrayList<>();
-        for (XmlElement toCheck : reader.children("tocheck")) {
-            ElementReader pathReader = new ElementReader(toCheck, findings);
-            mustExist.add(relative(pathReader, pathReader.required("path")));
-            pathReader.finish();
-        }
-        List<ReplicatedDirectory.Exclusion> exclusions = new ArrayList<>();
-        for (XmlElement notReplicated : reader.children("notreplicated")) {
-            exclusions.add(exclusion(notReplicated));
-        }
-        String image = reader.text("image", "");
-        long imageBytes = Image.bytes(image);
-        if (!image.isEmpty() && imageBytes == 0) {
-            reader.invalid("image", image, Image.SIZES, "");
-        } else if (imageBytes > 0 && !(mustExist.isEmpty() && exclusions.isEmpty())) {
-            findings.error(
-                    reader.placeOf("image"),
+    static ReplicatedDirectory directory(ElementReader reader) {
+        ReplicatedDirectory read =
+                reader.as(ReplicatedDirectory.class)
+                        .parse("dir", text -> absolute(reader, text))
+                        .parse("mode", "read_only"::equals)
+                        .parse("image", Image::bytes)
+                        .child("tocheck", each -> relative(each, each.required("path")))
+                        .child("notreplicated", DirectoryReader::exclusion)
+                        .read();
+        reader.expect("mode", read.readOnly(), "read_only, or no such attribute");
+        reader.expect("image", read.hasImage(), Image.SIZES);
+        if (read.hasImage() && !(read.mustExist().isEmpty() && read.exclusions().isEmpty())) {
+            reader.errorAt(
+                    "image",
                     "an image cannot have <tocheck> or <notreplicated>",
                     "it is replicated as a whole",
                     "remove these elements, or the attribute image");
         }
-        boolean dirsync = reader.onOff("dirsync", false);
-        reader.finish();
-        return new ReplicatedDirectory(
-                directory,
-                !mode.isEmpty(),
-                imageBytes,
-                dirsync,
-                mustExist,
-                exclusions,
-                reader.source());
+        return read;
     }
 
-    private String absolute(ElementReader reader) {
-        String text = reader.required("dir");
+    private static String absolute(ElementReader reader, String text) {
         if (text.isEmpty()) {
             return text;
         }
@@ -78,23 +50,18 @@ final class DirectoryReader {
         return Paths.normal(text);
     }
 
-    private ReplicatedDirectory.Exclusion exclusion(XmlElement element) {
-        ElementReader reader = new ElementReader(element, findings);
+    private static ReplicatedDirectory.Exclusion exclusion(ElementReader reader) {
         String path = reader.text("path", "");
         String expression = reader.text("regexpath", "");
-        reader.finish();
         if (path.isEmpty() == expression.isEmpty()) {
-            findings.error(
-                    element.at(),
+            reader.error(
                     "<notreplicated> needs either path or regexpath",
                     path.isEmpty() ? "it has none of them" : "it has both",
                     "");
         }
         if (expression.isEmpty()) {
             String normal = relative(reader, path);
-            if (normal.isEmpty() && !path.isEmpty()) {
-                reader.invalid("path", path, "a path below the replicated directory", "");
-            }
+            reader.expect("path", !normal.isEmpty(), "a path below the replicated directory");
             return new ReplicatedDirectory.ExcludedPath(normal, reader.source());
         }
         boolean inverted = expression.startsWith("!");

@@ -2,7 +2,11 @@ package safekit.core.config.module.replication;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import safekit.core.config.xml.Child;
+import safekit.core.config.xml.CustomXml;
+import safekit.core.config.xml.Setting;
 import safekit.core.config.xml.Source;
+import safekit.core.config.xml.XmlBuilder;
 
 /**
  * {@code <replicated>}: an absolute directory without a slash at its end, what must exist in it
@@ -13,13 +17,14 @@ import safekit.core.config.xml.Source;
  * @param dirsync whether each change of a name in the image is synced before it returns
  */
 public record ReplicatedDirectory(
-        String directory,
-        boolean readOnly,
-        long imageBytes,
-        boolean dirsync,
-        List<String> mustExist,
-        List<Exclusion> exclusions,
-        Source source) {
+        @Setting(name = "dir", required = true) String directory,
+        @Setting(name = "mode") boolean readOnly,
+        @Setting(name = "image") long imageBytes,
+        @Setting(name = "dirsync", byDefault = "off", omitDefault = true) boolean dirsync,
+        @Child(name = "tocheck", attribute = "path") List<String> mustExist,
+        @Child(name = "notreplicated") List<Exclusion> exclusions,
+        Source source)
+        implements CustomXml {
     public ReplicatedDirectory {
         mustExist = List.copyOf(mustExist);
         exclusions = List.copyOf(exclusions);
@@ -56,13 +61,33 @@ public record ReplicatedDirectory(
     }
 
     /** A file or directory that is not replicated, by its path below the replicated directory. */
-    public record ExcludedPath(String path, Source source) implements Exclusion {}
+    public record ExcludedPath(@Setting(name = "path", required = true) String path, Source source)
+            implements Exclusion {}
 
     /**
      * Files whose path below the replicated directory matches a POSIX extended expression are not
      * replicated. With {@code inverted} (the file has {@code !} before the expression) all others
      * are not replicated.
      */
-    public record ExcludedPattern(String expression, boolean inverted, Source source)
-            implements Exclusion {}
+    public record ExcludedPattern(
+            @Setting(name = "regexpath", required = true) String expression,
+            boolean inverted,
+            Source source)
+            implements Exclusion, CustomXml {
+        @Override
+        public void customize(XmlBuilder xml) {
+            xml.set("regexpath", (inverted ? "!" : "") + expression);
+        }
+    }
+
+    @Override
+    public void customize(XmlBuilder xml) {
+        if (hasImage()) {
+            xml.set("image", Image.size(imageBytes));
+        }
+        xml.remove("mode");
+        if (readOnly) {
+            xml.set("mode", "read_only");
+        }
+    }
 }

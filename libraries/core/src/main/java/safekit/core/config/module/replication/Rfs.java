@@ -1,10 +1,15 @@
 package safekit.core.config.module.replication;
 
+import static safekit.core.config.DurationUnit.MILLISECOND;
+import static safekit.core.config.DurationUnit.MINUTE;
+
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import safekit.core.config.Word;
 import safekit.core.config.module.network.LanReference;
+import safekit.core.config.xml.Child;
+import safekit.core.config.xml.Setting;
 import safekit.core.config.xml.Source;
 
 /**
@@ -13,72 +18,54 @@ import safekit.core.config.xml.Source;
  * not have {@code commit}, {@code writeback} and {@code compression}.
  */
 public record Rfs(
-        @Nullable LanReference flow,
-        List<ReplicatedDirectory> directories,
-        Acknowledgement async,
-        Commit commit,
-        boolean acl,
-        boolean scripts,
-        boolean writeback,
-        boolean compression,
-        int connections,
-        String mountOverSuffix,
+        @Child(name = "flow", live = true) @Nullable LanReference flow,
+        @Child(name = "replicated") List<ReplicatedDirectory> directories,
+        @Setting(
+                        name = "mountoversuffix",
+                        byDefault = "_For_SafeKit_Replication",
+                        omitDefault = true)
+                String mountOverSuffix,
+        @Setting(name = "acl", byDefault = "off") boolean acl,
+        @Setting(name = "async", byDefault = "second", live = true) Acknowledgement async,
+        @Setting(name = "commit", byDefault = "write", omitDefault = true, live = true)
+                Commit commit,
+        @Setting(name = "writeback", byDefault = "off") boolean writeback,
+        @Setting(name = "compression", byDefault = "off", omitDefault = true) boolean compression,
+        @Setting(name = "scripts", byDefault = "off") boolean scripts,
+        @Setting(name = "nbremconn", byDefault = "1", max = 64) int connections,
         PacketSizes sizes,
         Timeouts timeouts,
         Resync resync,
         Source source) {
-    public Rfs {
-        directories = List.copyOf(directories);
-    }
-
     /**
      * When the secondary acknowledges a change: when it has received it, or when it has written it.
      */
     public enum Acknowledgement implements Word {
-        SECOND("second"),
-        NONE("none");
-
-        private final String word;
-
-        Acknowledgement(String word) {
-            this.word = word;
-        }
-
-        @Override
-        public String word() {
-            return word;
-        }
+        SECOND,
+        NONE
     }
 
     /** Which calls of the application wait for the secondary: every change, or only a sync. */
     public enum Commit implements Word {
-        WRITE("write"),
-        SYNC("sync");
-
-        private final String word;
-
-        Commit(String word) {
-            this.word = word;
-        }
+        WRITE,
+        SYNC;
 
         /** The mode with this name; null if there is none. */
         public static @Nullable Commit of(String word) {
             for (Commit each : values()) {
-                if (each.word.equals(word)) {
+                if (each.word().equals(word)) {
                     return each;
                 }
             }
             return null;
         }
-
-        @Override
-        public String word() {
-            return word;
-        }
     }
 
     /** Sizes in bytes as the file gives them; 0 when it does not. */
-    public record PacketSizes(int configuredPacket, int configuredResync, int configuredZone) {
+    public record PacketSizes(
+            @Setting(name = "packetsize", min = 4096, max = 1 << 30) int configuredPacket,
+            @Setting(name = "reipacketsize", min = 4096, max = 1 << 30) int configuredResync,
+            @Setting(name = "ruzone_blocksize", min = 4096, max = 1 << 30) int configuredZone) {
         public static final int DEFAULT_BYTES = 8_388_608;
 
         /** The largest packet of replication. */
@@ -107,7 +94,11 @@ public record Rfs(
      * ({@code send}), and how long a test of the local file system may take ({@code check}) and how
      * often it runs.
      */
-    public record Timeouts(Duration lock, Duration send, Duration check, Duration checkInterval) {}
+    public record Timeouts(
+            @Setting(name = "locktimeout", byDefault = "100") Duration lock,
+            @Setting(name = "sendtimeout", byDefault = "30") Duration send,
+            @Setting(name = "checktime", byDefault = "220000", unit = MILLISECOND) Duration check,
+            @Setting(name = "checkintv", byDefault = "120") Duration checkInterval) {}
 
     /**
      * How data is copied to a node that lacks changes. With 0 {@code commitBlocks} a file is synced
@@ -115,14 +106,16 @@ public record Rfs(
      * syncDelta} of up to one minute has no effect. {@code syncAt} is a crontab line or empty.
      */
     public record Resync(
-            int threads,
-            Duration timeout,
-            int commitBlocks,
-            boolean detail,
-            int bandwidthKilobytes,
-            int namespacePolicy,
-            Duration syncDelta,
-            String syncAt) {
+            @Setting(name = "nbrei", byDefault = "6", max = 256, live = true) int threads,
+            @Setting(name = "reitimeout", byDefault = "150", live = true) Duration timeout,
+            @Setting(name = "reicommit", byDefault = "0", min = 0) int commitBlocks,
+            @Setting(name = "reidetail", byDefault = "off", live = true) boolean detail,
+            @Setting(name = "reiallowedbw") int bandwidthKilobytes,
+            @Setting(name = "namespacepolicy", byDefault = "4", min = 0, max = 4)
+                    int namespacePolicy,
+            @Setting(name = "syncdelta", byDefault = "0", unit = MINUTE, min = 0)
+                    Duration syncDelta,
+            @Setting(name = "syncat") String syncAt) {
 
         /**
          * Whether only the changed parts of files are copied; not so with {@code

@@ -7,18 +7,7 @@ import safekit.core.config.Word;
  * end.
  */
 public enum Mode implements Word {
-    MIRROR("mirror"),
-    FARM("farm"),
-    LIGHT("light");
-
-    private final String word;
-
-    Mode(String word) {
-        this.word = word;
-    }
-
-    @Override
-    public String word() {
-        return word;
-    }
+    MIRROR,
+    FARM,
+    LIGHT
 }

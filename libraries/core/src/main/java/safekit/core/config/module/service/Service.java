@@ -1,7 +1,12 @@
 package safekit.core.config.module.service;
 
+import static safekit.core.config.DurationUnit.HOUR;
+
 import java.time.Duration;
+import safekit.core.config.xml.CustomXml;
+import safekit.core.config.xml.Setting;
 import safekit.core.config.xml.Source;
+import safekit.core.config.xml.XmlBuilder;
 import safekit.core.ha.failover.LoopLimit;
 
 /**
@@ -9,17 +14,29 @@ import safekit.core.ha.failover.LoopLimit;
  * loopInterval}; with zero they are not counted.
  */
 public record Service(
-        Mode mode,
-        BootSetting boot,
-        Duration bootDelay,
-        boolean failover,
-        DefaultPrim defaultPrim,
-        int maxLoop,
-        Duration loopInterval,
-        boolean automaticReboot,
-        Source source) {
+        @Setting(name = "mode", required = true) Mode mode,
+        @Setting(name = "boot", byDefault = "ignore", live = true) BootSetting boot,
+        @Setting(name = "boot_delay", byDefault = "0", min = 0, live = true) Duration bootDelay,
+        @Setting(name = "failover", byDefault = "on") boolean failover,
+        @Setting(name = "defaultprim", byDefault = "alone") DefaultPrim defaultPrim,
+        @Setting(name = "maxloop", byDefault = "3", min = 0, max = 1_000_000, live = true)
+                int maxLoop,
+        @Setting(name = "loop_interval", byDefault = "24", unit = HOUR, min = 0, live = true)
+                Duration loopInterval,
+        @Setting(name = "automatic_reboot", byDefault = "off", live = true) boolean automaticReboot,
+        Source source)
+        implements CustomXml {
     /** How many automatic actions the module may take. */
     public LoopLimit loopLimit() {
         return new LoopLimit(maxLoop, loopInterval, automaticReboot);
+    }
+
+    @Override
+    public void customize(XmlBuilder xml) {
+        if (mode == Mode.MIRROR) {
+            xml.set("defaultprim", defaultPrim.word());
+        } else {
+            xml.remove("failover").remove("defaultprim");
+        }
     }
 }
