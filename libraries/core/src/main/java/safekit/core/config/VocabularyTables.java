@@ -105,7 +105,7 @@ final class VocabularyTables {
             safe/service/rfs@checkintv|time in s|120s|no|interval between checks of the mounted directory; the disk is checked every 2 s
             safe/service/rfs@checktime|time in ms|220000ms|no|a failover occurs if the primary's disk has completed no write for this long. The module restarts if the mounted directory has not responded for this long
             safe/service/rfs@commit|`write`, `sync`|write|yes|which calls wait for the secondary: with `write` every change, with `sync` only `fsync` and its relatives. `sync` is faster, but a failover can lose recent changes that were not synced
-            safe/service/rfs@compression|`on`, `off`||no|compresses the replicated data with zstd, for slow links; off by default. It takes effect if both nodes have it
+            safe/service/rfs@compression|`on`, `off`|off|no|compresses the replicated data with zstd, for slow links. It takes effect if both nodes have it
             safe/service/rfs@locktimeout|time in s|100s|no|the primary continues alone if the secondary has not acknowledged a change, or the secondary's disk has completed no write, for this long
             safe/service/rfs@namespacepolicy|0, 1, 3 or 4|4|no|`0`: every resync is a full resync. `1` and `3` are treated as `4`
             safe/service/rfs@nbrei|1 to 256|6|yes|number of files that a resync reads in parallel

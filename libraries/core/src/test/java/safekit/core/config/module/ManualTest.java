@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +22,9 @@ import safekit.core.config.cluster.ClusterReader;
 import safekit.core.config.module.Vocabulary.Element;
 import safekit.core.config.module.network.ModulePorts;
 import safekit.core.config.module.replication.Rfs;
+import safekit.core.config.xml.Child;
+import safekit.core.config.xml.Declaration;
+import safekit.core.config.xml.Setting;
 import safekit.core.config.xml.XmlAttribute;
 import safekit.core.config.xml.XmlElement;
 
@@ -237,7 +241,6 @@ class ManualTest {
     private static Map<String, String> derived() {
         ModuleConfig config = config();
         Rfs.PacketSizes sizes = requireNonNull(config.rfs()).sizes();
-        boolean scripts = requireNonNull(config.vip()).scriptControl();
         int heart = ModulePorts.heartbeat(1) - 1;
         int step = ModulePorts.farm(2) - ModulePorts.farm(1);
         int farm = ModulePorts.farm(1) - step;
@@ -254,8 +257,6 @@ class ManualTest {
                                 "that of `<heart>`",
                                 "heartbeat@timeout",
                                 "that of `<heart>`",
-                                "vip@scriptcontrol",
-                                scripts ? "on" : "off",
                                 "rfs@packetsize",
                                 String.valueOf(sizes.packetBytes()),
                                 "rfs@reipacketsize",
@@ -267,10 +268,29 @@ class ManualTest {
         // The complete configuration has a <proc> for each of these services.
         derived.put("fencing@heartbeat_timeout", "that of `<heart>`");
         derived.put("fencing@timeout", "depends on the agent");
-        derived.put("rfs@commit", config.replication().commit().word());
         derived.put(
                 "services@action", requireNonNull(config.errd()).processes().getLast().action());
-        derived.put("replicated@dirsync", "off");
+        addOmittedDefaults("service", ModuleConfig.class, derived);
         return derived;
+    }
+
+    /** Adds the declared defaults that safeconf.xml leaves out. */
+    private static void addOmittedDefaults(String element, Class<?> type, Map<String, String> all) {
+        if (type.isSealed()) {
+            for (Class<?> each : type.getPermittedSubclasses()) {
+                Child named = each.getAnnotation(Child.class);
+                addOmittedDefaults(named == null ? element : named.name(), each, all);
+            }
+        }
+        for (Declaration each : type.isRecord() ? Declaration.of(type) : List.<Declaration>of()) {
+            Setting setting = each.setting();
+            if (setting != null && setting.omitDefault()) {
+                String unit = each.type() == Duration.class ? setting.unit().symbol() : "";
+                String owner = setting.in().isEmpty() ? element : setting.in();
+                all.put(owner + "@" + each.name(), setting.byDefault() + unit);
+            } else if (each.child() != null || each.isGroup()) {
+                addOmittedDefaults(each.isGroup() ? element : each.name(), each.type(), all);
+            }
+        }
     }
 }
