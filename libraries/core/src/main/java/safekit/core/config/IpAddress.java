@@ -1,8 +1,8 @@
 package safekit.core.config;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,7 +73,7 @@ public record IpAddress(int bits, long high, long low) {
     }
 
     private static long parseFour(String text) {
-        List<String> parts = split(text, '.');
+        List<String> parts = List.of(text.split("\\.", -1));
         if (parts.size() != 4) {
             return -1;
         }
@@ -100,9 +100,7 @@ public record IpAddress(int bits, long high, long low) {
             return null;
         }
         List<Integer> all = new ArrayList<>(head);
-        for (int index = 0; index < missing; index++) {
-            all.add(0);
-        }
+        all.addAll(Collections.nCopies(missing, 0));
         all.addAll(tail);
         return new IpAddress(128, join(all.subList(0, 4)), join(all.subList(4, GROUPS)));
     }
@@ -112,7 +110,7 @@ public record IpAddress(int bits, long high, long low) {
         if (text.isEmpty()) {
             return groups;
         }
-        List<String> parts = split(text, ':');
+        List<String> parts = List.of(text.split(":", -1));
         for (int index = 0; index < parts.size(); index++) {
             String part = parts.get(index);
             if (index == parts.size() - 1 && part.indexOf('.') >= 0) {
@@ -162,17 +160,6 @@ public record IpAddress(int bits, long high, long low) {
                 text.append(first ? "" : ":").append(Integer.toHexString(groups[index]));
             }
         }
-        return text.toString().toLowerCase(Locale.ROOT);
-    }
-
-    private static List<String> split(String text, char separator) {
-        List<String> parts = new ArrayList<>();
-        int start = 0;
-        for (int end = text.indexOf(separator); end >= 0; end = text.indexOf(separator, start)) {
-            parts.add(text.substring(start, end));
-            start = end + 1;
-        }
-        parts.add(text.substring(start));
-        return parts;
+        return text.toString();
     }
 }

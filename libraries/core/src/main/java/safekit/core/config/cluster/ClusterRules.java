@@ -13,25 +13,16 @@ import safekit.core.config.IpAddress;
 /**
  * Checks the rules of cluster.xml that concern more than one attribute (docs/manual/cluster.md).
  */
-final class ClusterRules {
+record ClusterRules(ClusterConfig config, List<String> nodes, Findings findings) {
     /** The most nodes of a cluster: a set of nodes has 64 bits, also on the wire. */
     private static final int NODES_MAX = 64;
 
     /** The most lans of a cluster: the number of a lan is one byte on the wire. */
     private static final int LANS_MAX = 255;
 
-    private final ClusterConfig config;
-    private final List<String> nodes;
-    private final Findings findings;
-
-    private ClusterRules(ClusterConfig config, Findings findings) {
-        this.config = config;
-        this.nodes = config.nodes().stream().filter(name -> !name.isEmpty()).toList();
-        this.findings = findings;
-    }
-
     static void check(ClusterConfig config, Findings findings) {
-        ClusterRules rules = new ClusterRules(config, findings);
+        List<String> nodes = config.nodes().stream().filter(name -> !name.isEmpty()).toList();
+        ClusterRules rules = new ClusterRules(config, nodes, findings);
         rules.sizes();
         rules.limits();
         rules.lanNames();

@@ -40,11 +40,6 @@ public record Difference(
         FILES
     }
 
-    /** Whether the nodes cannot work together until this is repaired. */
-    public boolean isSerious() {
-        return kind != Kind.FILES;
-    }
-
     /** Whether the nodes do not hear or refuse each other's messages. */
     public boolean isDeafening() {
         return kind == Kind.ID || kind == Kind.MODE || kind == Kind.KEY;

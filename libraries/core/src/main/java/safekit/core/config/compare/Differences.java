@@ -18,9 +18,9 @@ import safekit.core.diagnostics.problem.Text;
 import safekit.core.ha.farm.MemberTable;
 
 /**
- * Compares what the nodes tell of their modules and advises which nodes to change. The value that
- * most nodes have is taken as right. Without a majority it is the value that was configured last,
- * because that is what the administrator wants.
+ * Compares what the nodes report about their modules and advises which nodes to change. The value
+ * that most nodes have is taken as right. Without a majority it is the value that was configured
+ * last, because that is what the administrator wants.
  */
 public final class Differences {
     private final String modules;
@@ -30,7 +30,7 @@ public final class Differences {
         this.modules = modules;
     }
 
-    /** What one node says of a module. */
+    /** What one node reports about a module. */
     private record Said(String node, MemberTable.Module module) {}
 
     /** The nodes that have the same value, in the order in which they were given. */
@@ -47,7 +47,7 @@ public final class Differences {
     /**
      * All differences between the nodes, sorted by module.
      *
-     * @param nodes what each known node tells, this node included, in the order of the cluster
+     * @param nodes what each known node reports, this node included, in the order of the cluster
      * @param modules the directory of the installed modules, the same on all nodes, for the advice
      */
     public static List<Difference> between(Collection<MemberTable> nodes, String modules) {
@@ -133,7 +133,7 @@ public final class Differences {
         var settings = new TreeSet<String>();
         all.forEach(said -> settings.addAll(said.module().shared().keySet()));
         for (String setting : settings) {
-            // An older version does not tell its settings.
+            // An older version does not report its settings.
             List<Said> telling =
                     all.stream().filter(each -> !each.module().shared().isEmpty()).toList();
             boolean isCommit = setting.equals(SharedSettings.COMMIT);

@@ -12,14 +12,7 @@ import safekit.core.config.module.checker.Checker.When;
 import safekit.core.config.module.service.Mode;
 
 /** Checks the rules of checkers and monitored processes that concern more than one attribute. */
-final class CheckerRules {
-    private final ModuleConfig config;
-    private final Findings findings;
-
-    CheckerRules(ModuleConfig config, Findings findings) {
-        this.config = config;
-        this.findings = findings;
-    }
+record CheckerRules(ModuleConfig config, Findings findings) {
 
     void check() {
         Map<String, Checker> resources = new LinkedHashMap<>();

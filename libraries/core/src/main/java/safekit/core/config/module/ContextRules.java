@@ -219,20 +219,14 @@ final class ContextRules {
     private void virtualAddresses() {
         Map<String, String> taken = new LinkedHashMap<>();
         for (Lan lan : cluster.lans()) {
-            lan.nodes()
-                    .forEach(
-                            node ->
-                                    taken.put(
-                                            node.address().key(),
-                                            "is the address of the node " + node.name()));
+            for (var node : lan.nodes()) {
+                taken.put(node.address().key(), "is the address of the node " + node.name());
+            }
         }
         for (OtherModule other : context.otherModules()) {
-            other.virtualAddresses()
-                    .forEach(
-                            address ->
-                                    taken.put(
-                                            address.key(),
-                                            "belongs to the module " + other.name()));
+            for (var address : other.virtualAddresses()) {
+                taken.put(address.key(), "belongs to the module " + other.name());
+            }
         }
         for (AddressConfig address : config.virtualAddresses()) {
             String owner = taken.get(address.address().key());

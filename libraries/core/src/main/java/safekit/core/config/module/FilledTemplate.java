@@ -50,27 +50,23 @@ public final class FilledTemplate {
     /** Gives the macro this value. */
     public static String with(String xml, String macro, String value) {
         MatchResult found = definition(xml, macro);
-        return found == null
-                ? xml
-                : xml.substring(0, found.start(1))
-                        + " name=\"%s\" value=\"%s\"".formatted(macro, escaped(value))
-                        + xml.substring(found.end(1));
+        String attributes = " name=\"%s\" value=\"%s\"".formatted(macro, escaped(value));
+        return found == null ? xml : withAttributes(xml, found, attributes);
     }
 
     /** Names the interface of the address in the macro VIRTUAL_IP. */
     public static String withInterface(String xml, String name) {
-        return VIP_INTERFACE
-                .matcher(xml)
-                .replaceFirst(
-                        found ->
-                                Matcher.quoteReplacement(
-                                        "<interface name=\"%s\"%s"
-                                                .formatted(
-                                                        escaped(name),
-                                                        found.group(1)
-                                                                .replaceFirst(
-                                                                        "\\sname\\s*=\\s*([\"']).*?\\1",
-                                                                        ""))));
+        Matcher tag = VIP_INTERFACE.matcher(xml);
+        if (!tag.find()) {
+            return xml;
+        }
+        String others = tag.group(1).replaceFirst("\\sname\\s*=\\s*([\"']).*?\\1", "");
+        return withAttributes(xml, tag, " name=\"" + escaped(name) + "\"" + others);
+    }
+
+    /** Replaces the attributes of a tag, which are group 1 of the match. */
+    private static String withAttributes(String xml, MatchResult tag, String attributes) {
+        return xml.substring(0, tag.start(1)) + attributes + xml.substring(tag.end(1));
     }
 
     private static String escaped(String value) {
@@ -110,18 +106,15 @@ public final class FilledTemplate {
 
     /** Gives each replicated directory an image of this size. */
     public static String withImages(String xml, long bytes) {
-        return COMMENT_OR_REPLICATED
-                .matcher(xml)
-                .replaceAll(
-                        found ->
-                                Matcher.quoteReplacement(
-                                        found.group(1) == null
-                                                ? found.group()
-                                                : "<replicated image=\"%s\"%s"
-                                                        .formatted(
-                                                                Image.size(bytes),
-                                                                IMAGE.matcher(found.group(1))
-                                                                        .replaceFirst(""))));
+        String text = xml;
+        // From the end, so that the offsets of the remaining tags stay valid.
+        for (MatchResult tag : COMMENT_OR_REPLICATED.matcher(xml).results().toList().reversed()) {
+            if (tag.group(1) != null) {
+                String others = IMAGE.matcher(tag.group(1)).replaceFirst("");
+                text = withAttributes(text, tag, " image=\"" + Image.size(bytes) + "\"" + others);
+            }
+        }
+        return text;
     }
 
     /** The commit mode of the template; null if it replicates nothing. */
@@ -142,10 +135,8 @@ public final class FilledTemplate {
         if (rfs == null) {
             return xml;
         }
-        return xml.substring(0, rfs.start(1))
-                + (commit == Rfs.Commit.WRITE ? "" : " commit=\"" + commit.word() + "\"")
-                + COMMIT.matcher(rfs.group(1)).replaceFirst("")
-                + xml.substring(rfs.end(1));
+        String mode = commit == Rfs.Commit.WRITE ? "" : " commit=\"" + commit.word() + "\"";
+        return withAttributes(xml, rfs, mode + COMMIT.matcher(rfs.group(1)).replaceFirst(""));
     }
 
     /** The start tag of {@code <rfs>} outside of comments, with its attributes as group 1. */

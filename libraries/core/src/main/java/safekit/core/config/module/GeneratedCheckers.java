@@ -107,23 +107,16 @@ public final class GeneratedCheckers {
      */
     private static boolean isGenerated(Checker checker, ModuleConfig config) {
         Position at = checker.source().at();
-        return config.vip() != null
-                && config.vip().interfaces().stream()
-                        .anyMatch(
-                                each ->
-                                        each.source().at().equals(at)
-                                                || each.addresses().stream()
-                                                        .anyMatch(
-                                                                address ->
-                                                                        address.source()
-                                                                                .at()
-                                                                                .equals(at)));
+        List<InterfaceConfig> all = config.vip() == null ? List.of() : config.vip().interfaces();
+        return all.stream().anyMatch(each -> each.source().at().equals(at))
+                || config.virtualAddresses().stream()
+                        .anyMatch(each -> each.source().at().equals(at));
     }
 
     private void forInterface(InterfaceConfig networkInterface) {
         for (AddressConfig virtual : networkInterface.addresses()) {
             if (virtual.address().equals(HostAddress.UNREADABLE)) {
-                continue; // Its error is told already.
+                continue; // Already reported.
             }
             if (virtual.check()) {
                 When when = config.mode() == Mode.MIRROR ? When.PRIM : When.BOTH;
@@ -170,7 +163,7 @@ public final class GeneratedCheckers {
         }
         // Without a netmask, an address outside the interface's subnet is set as a single host.
         if (virtual.netmaskLength() >= 0 || local.subnetContains(address)) {
-            ofNoHost(virtual, address, prefix(virtual, local));
+            checkHostAddress(virtual, address, prefix(virtual, local));
         }
         if (networkInterface.check()) {
             String network = address.network(prefix(virtual, local)).toString();
@@ -179,7 +172,7 @@ public final class GeneratedCheckers {
         }
     }
 
-    private void ofNoHost(AddressConfig virtual, IpAddress address, int prefix) {
+    private void checkHostAddress(AddressConfig virtual, IpAddress address, int prefix) {
         boolean lowest = address.network(prefix).equals(address);
         if (!address.isSix() && prefix < 31 && (lowest || address.isBroadcast(prefix))) {
             findings.error(

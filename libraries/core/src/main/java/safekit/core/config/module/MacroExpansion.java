@@ -1,6 +1,5 @@
 package safekit.core.config.module;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,14 +53,8 @@ final class MacroExpansion {
 
     /** The element with everything in it, expanded. */
     XmlElement expand(XmlElement element) {
-        List<XmlAttribute> attributes = new ArrayList<>();
-        for (XmlAttribute attribute : element.attributes()) {
-            attributes.add(expand(attribute));
-        }
-        List<XmlElement> children = new ArrayList<>();
-        for (XmlElement child : element.children()) {
-            children.add(expand(child));
-        }
+        List<XmlAttribute> attributes = element.attributes().stream().map(this::expand).toList();
+        List<XmlElement> children = element.children().stream().map(this::expand).toList();
         return element.withAttributes(attributes).withChildren(children);
     }
 

@@ -20,16 +20,8 @@ import safekit.core.config.xml.Source;
  * Checks what depends only on the file: parts that the mode does not allow, parts that are missing,
  * and duplicates.
  */
-final class StructureRules {
+record StructureRules(ModuleConfig config, Findings findings) {
     private static final String TWO_SYNTAXES = "the syntax from before 7.2 is mixed with name=";
-
-    private final ModuleConfig config;
-    private final Findings findings;
-
-    private StructureRules(ModuleConfig config, Findings findings) {
-        this.config = config;
-        this.findings = findings;
-    }
 
     static void check(ModuleConfig config, Findings findings) {
         StructureRules rules = new StructureRules(config, findings);

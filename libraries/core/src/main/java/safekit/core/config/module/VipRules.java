@@ -13,7 +13,6 @@ import safekit.core.config.module.address.Group;
 import safekit.core.config.module.address.InterfaceConfig;
 import safekit.core.config.module.address.VirtualIp;
 import safekit.core.config.module.service.Mode;
-import safekit.core.config.xml.Source;
 
 /**
  * Checks the rules of virtual addresses that concern more than one attribute
@@ -41,7 +40,11 @@ final class VipRules {
             networkInterface(each);
         }
         if (vip.interfaces().isEmpty()) {
-            error(vip.source(), "<vip> has no <interface>", "there is no virtual address", "");
+            findings.error(
+                    vip.source().at(),
+                    "<vip> has no <interface>",
+                    "there is no virtual address",
+                    "");
         }
         duplicates(vip);
         if (mode == Mode.MIRROR) {
@@ -54,8 +57,8 @@ final class VipRules {
     private void networkInterface(InterfaceConfig networkInterface) {
         if (networkInterface.holders().isEmpty()) {
             String child = mode == Mode.FARM ? "virtual_interface" : "real_interface";
-            error(
-                    networkInterface.source(),
+            findings.error(
+                    networkInterface.source().at(),
                     "<interface> has neither <real_interface> nor <virtual_interface>",
                     "there is no virtual address",
                     "add <" + child + ">");
@@ -76,8 +79,8 @@ final class VipRules {
         }
         for (AddressHolder holder : networkInterface.holders()) {
             if (mode == Mode.FARM && holder instanceof AddressHolder.Real) {
-                error(
-                        holder.source(),
+                findings.error(
+                        holder.source().at(),
                         "<real_interface> is not allowed in a farm module",
                         "the address is shared by all nodes",
                         "use <virtual_interface>");
@@ -143,8 +146,8 @@ final class VipRules {
 
     private void mirrorHasNoLoadBalancing(VirtualIp vip) {
         for (Group group : vip.groups()) {
-            error(
-                    group.source(),
+            findings.error(
+                    group.source().at(),
                     "load balancing is not allowed in a mirror module",
                     "the address is on the primary only",
                     "remove <loadbalancing_list>");
@@ -283,9 +286,5 @@ final class VipRules {
                         holder ->
                                 holder instanceof AddressHolder.Virtual virtual
                                         && virtual.type() == AddressHolder.Type.VMAC_INVISIBLE);
-    }
-
-    private void error(Source source, String what, String why, String howToCorrect) {
-        findings.error(source.at(), what, why, howToCorrect);
     }
 }

@@ -89,24 +89,13 @@ public final class XmlReader {
     }
 
     private void refuseInvalidCharacters(String text) throws SyntaxError {
-        int line = 1;
-        int column = 0;
-        for (int index = 0; index < text.length(); index++) {
+        for (int index = 0; index < text.length(); index = text.offsetByCodePoints(index, 1)) {
             int character = text.codePointAt(index);
-            column++;
             if (!XmlReferences.isAllowed(character)) {
                 throw new SyntaxError(
-                        new Position(line, column),
+                        scanner.positionOf(index),
                         "invalid character U+%04X".formatted(character),
                         "remove it");
-            }
-            if (character == '\n') {
-                line++;
-                column = 0;
-            }
-            if (Character.isSupplementaryCodePoint(character)) {
-                index++;
-                column++;
             }
         }
     }
@@ -235,12 +224,14 @@ public final class XmlReader {
         int end = raw.indexOf("]]>");
         if (end >= 0) {
             throw new SyntaxError(
-                    after(at, raw, end), "']]>' outside of a CDATA section", "write ]]&gt;");
+                    new XmlText(raw, false, at).positions().apply(end),
+                    "']]>' outside of a CDATA section",
+                    "write ]]&gt;");
         }
-        if (!tree.isInside() && !XmlScanner.isBlank(raw)) {
+        if (!tree.isInside() && !raw.isBlank()) {
             throw new SyntaxError(at, "text outside of the elements", "remove it");
         }
-        tree.text(new XmlText(replaced(raw, at), false, at));
+        tree.text(new XmlText(XmlReferences.replace(raw, at), false, at));
     }
 
     private void readEndTag(Position at) throws SyntaxError {
@@ -309,7 +300,7 @@ public final class XmlReader {
                     "close the value with " + quote + ", or write &lt; for '<'");
         }
         scanner.take();
-        String value = replaced(raw.replace('\n', ' ').replace('\t', ' '), valueAt);
+        String value = XmlReferences.replace(raw.replace('\n', ' ').replace('\t', ' '), valueAt);
         addAttribute(element, new XmlAttribute(name, value, at, valueAt), attributes);
     }
 
@@ -329,26 +320,5 @@ public final class XmlReader {
             }
         }
         attributes.add(added);
-    }
-
-    private static String replaced(String raw, Position at) throws SyntaxError {
-        XmlReferences.Bad bad = XmlReferences.firstBad(raw);
-        if (bad != null) {
-            throw new SyntaxError(
-                    after(at, raw, bad.index()),
-                    "'" + bad.reference() + "' is no known entity",
-                    "write &amp; for '&'; only lt gt amp quot apos and numbers are known");
-        }
-        return XmlReferences.replace(raw);
-    }
-
-    /** The place of a character, given where its text starts. */
-    private static Position after(Position start, String text, int index) {
-        int lastLine = text.lastIndexOf('\n', index - 1);
-        if (lastLine < 0) {
-            return new Position(start.line(), start.column() + index);
-        }
-        int lines = (int) text.substring(0, index).chars().filter(each -> each == '\n').count();
-        return new Position(start.line() + lines, index - lastLine);
     }
 }

@@ -1,6 +1,6 @@
 package safekit.core.config.xml;
 
-import org.jspecify.annotations.Nullable;
+import safekit.core.config.Position;
 
 /**
  * Replaces the five predefined entities and numeric references. No other entity can be declared, so
@@ -9,24 +9,8 @@ import org.jspecify.annotations.Nullable;
 final class XmlReferences {
     private XmlReferences() {}
 
-    /** A reference that cannot be replaced, and its index in the raw text. */
-    record Bad(int index, String reference) {}
-
-    /** The first reference that cannot be replaced, or null. */
-    static @Nullable Bad firstBad(String raw) {
-        for (int start = raw.indexOf('&'); start >= 0; start = raw.indexOf('&', start + 1)) {
-            int end = raw.indexOf(';', start);
-            String name = end < 0 ? "" : raw.substring(start + 1, end);
-            if (characterOf(name) < 0) {
-                int shown = Math.min(end < 0 ? raw.length() : end + 1, start + 20);
-                return new Bad(start, raw.substring(start, shown));
-            }
-        }
-        return null;
-    }
-
-    /** The text with all references replaced. The raw text must have no bad reference. */
-    static String replace(String raw) {
+    /** The text, which begins at this position, with all references replaced. */
+    static String replace(String raw, Position at) throws XmlScanner.SyntaxError {
         if (raw.indexOf('&') < 0) {
             return raw;
         }
@@ -34,8 +18,15 @@ final class XmlReferences {
         int copied = 0;
         for (int start = raw.indexOf('&'); start >= 0; start = raw.indexOf('&', copied)) {
             int end = raw.indexOf(';', start);
-            text.append(raw, copied, start);
-            text.appendCodePoint(characterOf(raw.substring(start + 1, end)));
+            int character = end < 0 ? -1 : characterOf(raw.substring(start + 1, end));
+            if (character < 0) {
+                int shown = Math.min(end < 0 ? raw.length() : end + 1, start + 20);
+                throw new XmlScanner.SyntaxError(
+                        new XmlText(raw, false, at).positions().apply(start),
+                        "'" + raw.substring(start, shown) + "' is no known entity",
+                        "write &amp; for '&'; only lt gt amp quot apos and numbers are known");
+            }
+            text.append(raw, copied, start).appendCodePoint(character);
             copied = end + 1;
         }
         return text.append(raw, copied, raw.length()).toString();

@@ -66,7 +66,7 @@ final class XmlScanner {
 
     boolean skipBlanks() {
         int start = offset;
-        while (!atEnd() && isBlank(peek())) {
+        while (!atEnd() && Character.isWhitespace(peek())) {
             offset++;
         }
         return offset > start;
@@ -128,15 +128,6 @@ final class XmlScanner {
 
     private int next() {
         return text.offsetByCodePoints(offset, 1);
-    }
-
-    /** Whether the text is empty or has only blanks. */
-    static boolean isBlank(String text) {
-        return text.chars().allMatch(character -> isBlank((char) character));
-    }
-
-    private static boolean isBlank(char character) {
-        return Character.isWhitespace(character);
     }
 
     private static boolean isNameCharacter(char character, boolean notFirst) {

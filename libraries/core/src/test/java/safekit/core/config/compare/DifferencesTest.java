@@ -107,7 +107,7 @@ class DifferencesTest {
                                 node("node2", web(1, 9, others)),
                                 node("node3", web(1, 2, rules))),
                         DIRECTORY);
-        assertThat(found).singleElement().matches(Difference::isSerious);
+        assertThat(found).singleElement().matches(each -> each.kind() != Difference.Kind.FILES);
         assertThat(found.getFirst().nodes()).containsExactly("node1");
         assertThat(found.getFirst().text())
                 .startsWith("The module web has different load balancing rules: node1, node3 has")
@@ -122,7 +122,7 @@ class DifferencesTest {
         List<Difference> found =
                 Differences.between(
                         List.of(node("node1", web(1, 5, PLAIN)), node("node2", old)), DIRECTORY);
-        assertThat(found).singleElement().matches(each -> !each.isSerious());
+        assertThat(found).singleElement().matches(each -> each.kind() == Difference.Kind.FILES);
         assertThat(found.getFirst().text())
                 .isEqualTo(
                         "The scripts or settings of the module web differ: node1 | node2."

@@ -20,13 +20,13 @@ public record CronSchedule(
         String problem = Crontab.problem(text);
         Check.that(problem == null, "a crontab line is checked when it is configured");
         String[] fields = text.strip().split("\\s+", -1);
-        long weekdays = mask(fields[4], 4);
+        long weekdays = Crontab.mask(fields[4], 4);
         boolean sunday = (weekdays & 1L << SUNDAY_TOO) != 0;
         return new CronSchedule(
-                mask(fields[0], 0),
-                mask(fields[1], 1),
-                mask(fields[2], 2),
-                mask(fields[3], 3),
+                Crontab.mask(fields[0], 0),
+                Crontab.mask(fields[1], 1),
+                Crontab.mask(fields[2], 2),
+                Crontab.mask(fields[3], 3),
                 sunday ? weekdays | 1 : weekdays,
                 !fields[2].startsWith("*") && !fields[4].startsWith("*"));
     }
@@ -71,26 +71,5 @@ public record CronSchedule(
 
     private static boolean has(long mask, int bit) {
         return (mask & 1L << bit) != 0;
-    }
-
-    private static long mask(String field, int index) {
-        long mask = 0;
-        for (String part : field.split(",", -1)) {
-            String[] step = part.split("/", -1);
-            String[] range = step[0].split("-", -1);
-            boolean all = step[0].equals("*");
-            int from = all ? Crontab.least(index) : Crontab.number(range[0], index);
-            int to = from;
-            if (range.length == 2) {
-                to = Crontab.number(range[1], index);
-            } else if (all || step.length == 2) {
-                to = Crontab.most(index);
-            }
-            int by = step.length == 2 ? Integer.parseInt(step[1]) : 1;
-            for (int bit = from; bit <= to; bit += by) {
-                mask |= 1L << bit;
-            }
-        }
-        return mask;
     }
 }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the five time fields of a crontab line. */
+/** Checks and parses the five time fields of a crontab line. */
 public final class Crontab {
     private static final List<Integer> LEAST = List.of(0, 0, 1, 1, 0);
     private static final List<Integer> MOST = List.of(59, 23, 31, 12, 7);
@@ -26,7 +26,7 @@ public final class Crontab {
         }
         for (int index = 0; index < fields.length; index++) {
             for (String part : fields[index].split(",", -1)) {
-                if (!isValid(part, index)) {
+                if (partMask(part, index) == 0) {
                     return "the %s '%s' is not valid".formatted(FIELDS.get(index), part);
                 }
             }
@@ -34,29 +34,38 @@ public final class Crontab {
         return null;
     }
 
-    private static boolean isValid(String part, int field) {
+    /** One bit for each value that a valid field allows. */
+    static long mask(String text, int field) {
+        long mask = 0;
+        for (String part : text.split(",", -1)) {
+            mask |= partMask(part, field);
+        }
+        return mask;
+    }
+
+    /** The bits of one value or range with an optional step; 0 if it is invalid. */
+    private static long partMask(String part, int field) {
         String[] step = part.split("/", -1);
         if (step.length > 2 || (step.length == 2 && !step[1].matches("[1-9][0-9]?"))) {
-            return false;
-        }
-        if (step[0].equals("*")) {
-            return true;
+            return 0;
         }
         String[] range = step[0].split("-", -1);
-        int from = number(range[0], field);
-        int to = range.length == 2 ? number(range[1], field) : from;
-        return range.length <= 2 && from >= LEAST.get(field) && from <= to && to <= MOST.get(field);
+        boolean all = step[0].equals("*");
+        int from = all ? LEAST.get(field) : number(range[0], field);
+        int impliedEnd = all || step.length == 2 ? MOST.get(field) : from;
+        int to = range.length == 2 ? number(range[1], field) : impliedEnd;
+        if (range.length > 2 || from < LEAST.get(field) || to > MOST.get(field)) {
+            return 0;
+        }
+        int by = step.length == 2 ? Integer.parseInt(step[1]) : 1;
+        long mask = 0;
+        for (int bit = from; bit <= to; bit += by) {
+            mask |= 1L << bit;
+        }
+        return mask;
     }
 
-    static int least(int field) {
-        return LEAST.get(field);
-    }
-
-    static int most(int field) {
-        return MOST.get(field);
-    }
-
-    static int number(String text, int field) {
+    private static int number(String text, int field) {
         if (text.matches("[0-9]{1,2}")) {
             return Integer.parseInt(text);
         }
