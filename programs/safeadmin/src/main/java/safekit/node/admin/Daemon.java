@@ -40,7 +40,7 @@ import safekit.node.admin.install.Modules;
 import safekit.node.admin.job.Jobs;
 import safekit.node.admin.link.LinkListener;
 import safekit.node.admin.link.NodeForwarder;
-import safekit.node.admin.link.NodeQuery;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.maintenance.MaintenanceKeeper;
 import safekit.node.admin.notification.Notifications;
 import safekit.node.admin.operation.Dispatcher;
@@ -238,7 +238,7 @@ final class Daemon implements AutoCloseable {
     }
 
     private DrillHandlers drills(Records records) {
-        var query = new NodeQuery(home, cluster, here);
+        var query = new NodeClient(home, cluster, here);
         return new DrillHandlers(
                 new DrillHandlers.Parts(
                         home,
@@ -253,7 +253,7 @@ final class Daemon implements AutoCloseable {
     }
 
     private HandlerParts register(Services services, Records records) {
-        var query = new NodeQuery(home, cluster, here);
+        var query = new NodeClient(home, cluster, here);
         var local = new LocalModules(modules, conditions, supervisor.questions());
         var shared =
                 new HandlerParts(

@@ -7,7 +7,7 @@ import safekit.node.admin.event.ModuleEvents;
 import safekit.node.admin.event.PeerNodes;
 import safekit.node.admin.event.TimelineHandlers;
 import safekit.node.admin.install.Modules;
-import safekit.node.admin.link.NodeQuery;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.supervision.MembershipPublisher;
 import safekit.node.admin.table.KnownNodes;
@@ -22,7 +22,7 @@ record EventParts(EventBus bus, ModuleEvents modules, PeerNodes peers) implement
         var bus = new EventBus();
         var modules = new ModuleEvents(home, bus, sight::askNow);
         sight.setListener(modules);
-        PeerNodes.Connector connector = (cluster, node) -> NodeQuery.connect(home, cluster, node);
+        PeerNodes.Connector connector = (cluster, node) -> NodeClient.connect(home, cluster, node);
         return new EventParts(
                 bus, modules, new PeerNodes(bus, connector, members::others, members::silent));
     }
@@ -32,7 +32,7 @@ record EventParts(EventBus bus, ModuleEvents modules, PeerNodes peers) implement
             Modules installed,
             ClusterCommands cluster,
             KnownNodes nodes,
-            NodeQuery query) {
+            NodeClient query) {
         new EventHandlers(bus, installed).register(handlers);
         new HistoryHandlers(installed).register(handlers);
         new TimelineHandlers(installed, cluster, nodes, query::ask).register(handlers);

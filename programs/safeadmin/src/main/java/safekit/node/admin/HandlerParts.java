@@ -51,7 +51,7 @@ import safekit.node.admin.init.FirstModule;
 import safekit.node.admin.init.LocalChecks;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.link.LinkListener;
-import safekit.node.admin.link.NodeQuery;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.maintenance.DrainMark;
 import safekit.node.admin.maintenance.MaintenanceKeeper;
 import safekit.node.admin.notification.Notifications;
@@ -80,7 +80,7 @@ record HandlerParts(
         ModuleStates states,
         LocalModules local,
         BootStarts bootStarts,
-        NodeQuery query,
+        NodeClient query,
         ProblemHistory history) {
 
     void registerMonitoring(Handlers handlers, ProblemBoard problems, WebParts web) {

@@ -8,7 +8,7 @@ import safekit.node.admin.health.LocalFacts;
 import safekit.node.admin.health.ModuleProbe;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.install.UnfencedStorage;
-import safekit.node.admin.link.NodeQuery;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterMembers;
@@ -31,7 +31,7 @@ final class HealthParts {
             Handlers handlers,
             Answer.Handler here) {
         var modules = new Modules(home);
-        HealthChecker.Query query = new NodeQuery(home, cluster, here)::ask;
+        HealthChecker.Query query = new NodeClient(home, cluster, here)::ask;
         var checker = new HealthChecker(home, modules, cluster, members, query);
         new HealthHandlers(modules, new LocalFacts(home, modules, cluster, probe), checker)
                 .register(handlers);

@@ -5,7 +5,7 @@ import safekit.api.Caller;
 import safekit.api.web.WebSettings;
 import safekit.node.admin.configure.Services;
 import safekit.node.admin.event.EventBus;
-import safekit.node.admin.link.NodeQuery;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Dispatcher;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.web.account.AccountHandlers;
@@ -41,7 +41,7 @@ final class WebParts implements AutoCloseable {
             Dispatcher dispatcher,
             EventBus events) {
         var query =
-                new NodeQuery(
+                new NodeClient(
                         services.home(), services.cluster(), dispatcher.entry(Caller.Origin.NODE));
         entries =
                 new SharedEntries(

@@ -19,7 +19,7 @@ import safekit.core.ha.drill.DrillPlan;
 import safekit.core.ha.drill.DrillRecord;
 import safekit.core.ha.drill.DrillRefusals;
 import safekit.node.admin.install.Modules;
-import safekit.node.admin.link.NodeQuery;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.proxy.Records;
@@ -72,7 +72,7 @@ public final class DrillHandlers {
             Supervisor supervisor,
             BootStarts boots,
             Records records,
-            NodeQuery query,
+            NodeClient query,
             Handlers handlers,
             ProblemBoard board) {}
 

@@ -21,11 +21,11 @@ import safekit.core.ha.drill.DrillView;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.core.protocol.local.Refusal;
 import safekit.node.admin.drill.DrillAgent.Task;
-import safekit.node.admin.link.NodeQuery;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Json;
 
 /** Sends the requests of one drill to its nodes. Thread-safe. */
-record DrillNodes(NodeQuery query, String module, long id) {
+record DrillNodes(NodeClient query, String module, long id) {
     /** The author of a drill's commands in the logs. No account can have this name. */
     static final String AUTHOR = "safekit:drill";
 

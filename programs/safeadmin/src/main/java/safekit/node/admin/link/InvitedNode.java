@@ -47,7 +47,7 @@ public final class InvitedNode implements NodeSession {
         LinkConnection connection;
         try {
             var target = new InetSocketAddress(InetAddress.getByName(address), Invitation.PORT);
-            connection = LinkConnection.to(target, Invitation.key(code), OtherNodes.TO_CONNECT);
+            connection = LinkConnection.to(target, Invitation.key(code), NodeConnector.TO_CONNECT);
         } catch (Refused refused) {
             if (refused.reason() == Refusal.Reason.WRONG_KEY) {
                 throw new CommandFailed(
@@ -89,7 +89,7 @@ public final class InvitedNode implements NodeSession {
     /** Fails unless something listens at this address for the node that has the code. */
     public static void probe(InetAddress host, String address) throws CommandFailed {
         try (var socket = new Socket()) {
-            int timeout = Math.toIntExact(OtherNodes.TO_CONNECT.toMillis());
+            int timeout = Math.toIntExact(NodeConnector.TO_CONNECT.toMillis());
             socket.connect(new InetSocketAddress(host, Invitation.PORT), timeout);
         } catch (IOException e) {
             throw unreachable(address, e);

@@ -86,7 +86,7 @@ public interface NodeSession extends AutoCloseable {
     /** Opens sessions for a user of this node. */
     final class Opener {
         private final Cluster cluster;
-        private final OtherNodes others;
+        private final NodeConnector others;
         private final Answer.Handler here;
         private final String user;
 
@@ -96,7 +96,7 @@ public interface NodeSession extends AutoCloseable {
         public Opener(Home home, Cluster cluster, Answer.Handler here, String user)
                 throws CommandFailed {
             this.cluster = cluster;
-            this.others = new OtherNodes(home, cluster);
+            this.others = new NodeConnector(home, cluster);
             this.here = here;
             this.user = user;
         }

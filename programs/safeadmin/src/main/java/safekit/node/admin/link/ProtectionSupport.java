@@ -57,7 +57,7 @@ public final class ProtectionSupport {
             throws CommandFailed {
         var request = new Request("safeadmin", "/", Map.of(), question.words());
         try (MessageChannel channel =
-                new OtherNodes(home, cluster).connectWithin(node, CONNECT_TIMEOUT)) {
+                new NodeConnector(home, cluster).connectWithin(node, CONNECT_TIMEOUT)) {
             return channel.ask(request, part -> output.append(part.text()));
         } catch (IOException e) {
             throw new CommandFailed(

@@ -16,13 +16,13 @@ import safekit.api.notification.NotificationStatus;
 import safekit.api.notification.NotificationStatus.Sender;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.core.protocol.local.Refusal;
-import safekit.node.admin.link.NodeQuery;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Json;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 
 /** Asks all nodes at once. Without a cluster there is only this one. */
-record AllNodes(ClusterCommands cluster, NodeQuery query, SenderService service) {
+record AllNodes(ClusterCommands cluster, NodeClient query, SenderService service) {
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(20);
 
     @FunctionalInterface

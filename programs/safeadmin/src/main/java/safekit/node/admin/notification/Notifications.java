@@ -10,7 +10,7 @@ import safekit.api.CommandFailed;
 import safekit.core.diagnostics.notification.DeliveryProblems;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.status.Verdict;
-import safekit.node.admin.link.NodeQuery;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.web.account.SharedEntries;
 import safekit.node.cluster.ClusterCommands;
@@ -45,7 +45,7 @@ public final class Notifications implements AutoCloseable {
         service = new SenderService(home, cluster, targets);
     }
 
-    public synchronized void register(Handlers handlers, NodeQuery query, StatusSource source) {
+    public synchronized void register(Handlers handlers, NodeClient query, StatusSource source) {
         status = source;
         var nodes = new AllNodes(cluster, query, service);
         new TargetHandlers(home, targets, service, nodes).register(handlers);

@@ -20,7 +20,7 @@ import safekit.core.diagnostics.health.Fact;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.core.protocol.local.Refusal;
 import safekit.node.admin.link.NodeNames;
-import safekit.node.admin.link.NodeQuery;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterFiles;
@@ -78,7 +78,7 @@ record Nodes(Home home, String own, @Nullable Cluster cluster) {
         if (cluster == null) {
             throw new CommandFailed(Code.CONFLICT, "the cluster is not configured");
         }
-        return NodeQuery.connect(home, cluster, node);
+        return NodeClient.connect(home, cluster, node);
     }
 
     static Reply ask(MessageChannel channel, List<String> words) throws IOException {

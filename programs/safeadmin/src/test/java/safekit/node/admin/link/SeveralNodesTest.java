@@ -180,7 +180,7 @@ class SeveralNodesTest {
             throws IOException, CommandFailed {
         var said = new StringBuilder();
         Request late = LinkServer.within(Duration.ZERO, Request.of("anna", "stop"));
-        try (MessageChannel node2 = new OtherNodes(HOME, cluster(KEY)).connect("node2")) {
+        try (MessageChannel node2 = new NodeConnector(HOME, cluster(KEY)).connect("node2")) {
             assertThat(node2.ask(late, output -> said.append(output.text()))).isEqualTo(1);
         }
         assertThat(said).contains("the command came too late");
@@ -189,7 +189,7 @@ class SeveralNodesTest {
 
     @Test
     void without_a_key_no_node_can_be_given_orders() {
-        assertThatThrownBy(() -> new OtherNodes(HOME, cluster(null)))
+        assertThatThrownBy(() -> new NodeConnector(HOME, cluster(null)))
                 .hasMessageContaining("the cluster has no key")
                 .hasMessageContaining("safekit cluster genkey");
     }

@@ -29,7 +29,7 @@ import safekit.core.diagnostics.status.Condition;
 import safekit.core.diagnostics.status.Member;
 import safekit.core.diagnostics.status.MemberText;
 import safekit.core.protocol.local.LocalMessage.Request;
-import safekit.node.admin.link.NodeQuery;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.supervision.ModuleStates;
@@ -43,7 +43,7 @@ import safekit.node.local.Reporter;
 public record AllNodesHandlers(
         Handlers handlers,
         ClusterCommands cluster,
-        NodeQuery nodes,
+        NodeClient nodes,
         ModuleStates states,
         ResyncProgress resyncs) {
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(15);

@@ -13,7 +13,7 @@ import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.protocol.local.LocalMessage.Request;
-import safekit.node.admin.link.NodeQuery;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.supervision.Supervisor;
 
@@ -21,7 +21,7 @@ import safekit.node.admin.supervision.Supervisor;
  * Finds out how far a resync has come. Only the primary measures that, so a secondary asks the
  * other node. Thread-safe.
  */
-public record ResyncProgress(Supervisor supervisor, NodeQuery nodes) {
+public record ResyncProgress(Supervisor supervisor, NodeClient nodes) {
     private static final System.Logger LOG = System.getLogger(ResyncProgress.class.getName());
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final DisplayState RECEIVING =

@@ -19,7 +19,7 @@ import safekit.core.config.cluster.ClusterReader;
 import safekit.core.config.module.address.LocalAddress;
 import safekit.core.config.xml.XmlBytes;
 import safekit.node.admin.configure.Services;
-import safekit.node.admin.link.NodeQuery;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.link.Prober;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
@@ -30,7 +30,7 @@ import safekit.node.cluster.OwnNode;
 import safekit.node.setup.ActiveConfig;
 
 /** Helps to write a cluster.xml: checks a text that need not be saved, and looks at addresses. */
-public record ClusterDraftHandlers(Services services, NodeQuery query) {
+public record ClusterDraftHandlers(Services services, NodeClient query) {
     private static final String FILE = "cluster.xml";
 
     public void register(Handlers handlers) {

@@ -12,7 +12,7 @@ import safekit.api.Result;
 import safekit.api.catalog.DraftOperations;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.node.admin.install.EditableFiles;
-import safekit.node.admin.link.NodeQuery;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Json;
 
@@ -43,7 +43,7 @@ final class Drafts {
 
     /** Starts to ask a node, so that several can be asked at once. */
     static <R extends Record & Result> CompletableFuture<R> ask(
-            NodeQuery query, String node, Arguments<R> question, Call call, Unknown<R> unknown) {
+            NodeClient query, String node, Arguments<R> question, Call call, Unknown<R> unknown) {
         Request request = call.request(question.with(Common.OUTPUT, "json"));
         return CompletableFuture.supplyAsync(
                 () -> {

@@ -38,7 +38,7 @@ import safekit.node.admin.install.EditableFiles;
 import safekit.node.admin.install.ModuleContexts;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.link.NodeNames;
-import safekit.node.admin.link.NodeQuery;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.supervision.ModuleStates;
@@ -51,7 +51,7 @@ import safekit.node.store.UserSetting;
 /**
  * Checks a userconfig.xml that need not be saved, and predicts what applying it would interrupt.
  */
-public record ModuleDraftHandlers(Services services, ModuleStates states, NodeQuery query) {
+public record ModuleDraftHandlers(Services services, ModuleStates states, NodeClient query) {
     private static final String FILE = "userconfig.xml";
 
     public void register(Handlers handlers) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import safekit.api.CommandFailed;
 import safekit.api.catalog.AccountOperations;
 import safekit.core.protocol.local.LocalMessage.Request;
-import safekit.node.admin.link.NodeQuery;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterMembers;
@@ -32,7 +32,7 @@ public interface Peers {
     String exchange(String node, String state) throws IOException, CommandFailed;
 
     /** The nodes that the link between the daemons reaches. */
-    record Linked(ClusterCommands clusters, ClusterMembers living, NodeQuery query)
+    record Linked(ClusterCommands clusters, ClusterMembers living, NodeClient query)
             implements Peers {
         private static final Duration TIMEOUT = Duration.ofSeconds(15);
 

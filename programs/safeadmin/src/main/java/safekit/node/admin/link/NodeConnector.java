@@ -24,7 +24,7 @@ import safekit.node.local.MessageChannel;
 import safekit.node.socket.HostNames;
 
 /** Reaches the daemons of the other nodes of a cluster. Immutable. */
-final class OtherNodes {
+final class NodeConnector {
     /** How long the daemon at one address may take to accept a connection. */
     static final Duration TO_CONNECT = Duration.ofSeconds(4);
 
@@ -37,7 +37,7 @@ final class OtherNodes {
      * Prepares to reach the nodes with the cluster's key. Fails when the cluster has no key: then
      * nobody could know who gives an order.
      */
-    OtherNodes(Home home, Cluster cluster) throws CommandFailed {
+    NodeConnector(Home home, Cluster cluster) throws CommandFailed {
         this.home = home;
         byte[] bytes = cluster.key().bytes();
         if (bytes == null) {

@@ -13,8 +13,8 @@ import safekit.node.local.Answer;
 import safekit.node.local.MessageChannel;
 
 /** Runs a command on one node of the cluster and returns its output. Thread-safe. */
-public final class NodeQuery {
-    private static final System.Logger LOG = System.getLogger(NodeQuery.class.getName());
+public final class NodeClient {
+    private static final System.Logger LOG = System.getLogger(NodeClient.class.getName());
 
     private final Home home;
     private final ClusterCommands clusters;
@@ -23,7 +23,7 @@ public final class NodeQuery {
     /**
      * @param here runs a command on this node
      */
-    public NodeQuery(Home home, ClusterCommands clusters, Answer.Handler here) {
+    public NodeClient(Home home, ClusterCommands clusters, Answer.Handler here) {
         this.home = home;
         this.clusters = clusters;
         this.here = here;
@@ -54,7 +54,7 @@ public final class NodeQuery {
     /** Connects to the safeadmin of another node, for a request whose answer has no end. */
     public static MessageChannel connect(Home home, Cluster cluster, String node)
             throws CommandFailed {
-        return new OtherNodes(home, cluster).connect(node);
+        return new NodeConnector(home, cluster).connect(node);
     }
 
     private NodeSession open(String node) throws CommandFailed {
