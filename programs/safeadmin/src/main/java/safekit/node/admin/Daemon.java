@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -25,22 +24,37 @@ import safekit.core.ha.farm.MemberTable;
 import safekit.core.ha.mirror.Command;
 import safekit.core.ha.mirror.ModuleCommand;
 import safekit.core.protocol.local.LocalMessage.Request;
+import safekit.linux.concurrent.Threads;
 import safekit.node.admin.arbiter.Buckets;
-import safekit.node.admin.arbiter.LockStore;
 import safekit.node.admin.backup.BackupHandlers;
+import safekit.node.admin.configure.Configurator;
+import safekit.node.admin.configure.InstallLock;
 import safekit.node.admin.configure.Services;
+import safekit.node.admin.context.DaemonContext;
+import safekit.node.admin.delivery.DeliveryReceiver;
+import safekit.node.admin.delivery.MissedConfigurations;
 import safekit.node.admin.drill.DrillHandlers;
+import safekit.node.admin.event.EventBus;
+import safekit.node.admin.event.ModuleEvents;
+import safekit.node.admin.event.PeerNodes;
 import safekit.node.admin.handler.JobHandlers;
-import safekit.node.admin.handler.monitoring.ProblemHistory;
+import safekit.node.admin.handler.monitoring.HealthHandlers;
+import safekit.node.admin.handler.monitoring.MetricsHandlers;
+import safekit.node.admin.handler.monitoring.StatusHandlers;
+import safekit.node.admin.health.BypassMonitor;
+import safekit.node.admin.health.HealthChecker;
+import safekit.node.admin.health.HealthMonitor;
+import safekit.node.admin.health.LocalFacts;
 import safekit.node.admin.health.ModuleProbe;
-import safekit.node.admin.init.FirstModule;
 import safekit.node.admin.install.ConfigSignature;
 import safekit.node.admin.install.Configuration;
 import safekit.node.admin.install.Modules;
+import safekit.node.admin.install.UnfencedStorage;
 import safekit.node.admin.job.Jobs;
 import safekit.node.admin.link.LinkListener;
-import safekit.node.admin.link.NodeForwarder;
 import safekit.node.admin.link.NodeClient;
+import safekit.node.admin.link.NodeConnector;
+import safekit.node.admin.link.NodeForwarder;
 import safekit.node.admin.maintenance.MaintenanceKeeper;
 import safekit.node.admin.notification.Notifications;
 import safekit.node.admin.operation.Dispatcher;
@@ -82,7 +96,7 @@ import safekit.node.web.ModuleSight;
 import safekit.node.web.WebRoute;
 
 /** Connects all parts of safeadmin, for one installation. */
-final class Daemon implements AutoCloseable {
+final class Daemon implements ModuleSight, AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Daemon.class.getName());
 
     private final Home home;
@@ -96,25 +110,26 @@ final class Daemon implements AutoCloseable {
     /** Whether the module processes that an earlier safeadmin left are known. */
     private volatile boolean adopted;
 
-    private final ConfigParts configParts;
+    private final NodeClient client;
+    private final Configurator configurator;
+    private final DeliveryReceiver receiver;
+    private final MissedConfigurations missed;
     private final Handlers handlers = new Handlers();
-    private final Jobs jobs;
     private final Dispatcher dispatcher;
-
-    /** Runs a request from another node, or a step of a cluster-wide operation, on this node. */
-    private final Answer.Handler here;
 
     private final LinkListener listener;
     private final Topology topology;
-    private final ModuleSight sight;
     private final ModuleConditions conditions;
     private final ProblemBoard problems = new ProblemBoard();
     private final MaintenanceKeeper maintenance;
-    private final HealthParts health;
-    private final EventParts events;
+    private final ModuleProbe probe;
+    private final HealthMonitor health;
+    private final EventBus events = new EventBus();
+    private final ModuleEvents moduleEvents;
+    private final PeerNodes peerEvents;
     private final WebParts web;
     private final SnmpExport snmp;
-    private final HandlerParts shared;
+    private final StatusHandlers status;
     private final Notifications notifications;
     private final BootMark bootMark;
     private final BootStarts bootStarts;
@@ -123,9 +138,7 @@ final class Daemon implements AutoCloseable {
     private final DrillHandlers drills;
     private final Buckets buckets;
     private final BackupHandlers backups;
-    private final ScheduledExecutorService later =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().name("boot").daemon().factory());
+    private final ScheduledExecutorService later = Threads.scheduler("boot");
 
     /**
      * The parts that tests replace.
@@ -161,131 +174,107 @@ final class Daemon implements AutoCloseable {
     /** Starts nothing before {@link #open}. */
     public Daemon(Home home, Parts parts) {
         this.home = home;
-        this.modules = new Modules(home);
-        this.supervisor =
+        Records records = parts.records();
+        HeartbeatProxies proxies = parts.proxies();
+        modules = new Modules(home);
+        supervisor =
                 new Supervisor(
-                        home,
-                        modules,
-                        parts.launcher(),
-                        parts.proxies(),
-                        parts.cleaner(),
-                        this::nodeName);
+                        home, modules, parts.launcher(), proxies, parts.cleaner(), this::node);
+        MembershipPublisher sight = supervisor.settings().sight();
         Path numbers = home.var().resolve("safeadmin.incarnation");
-        this.members =
-                new ClusterMembers(
-                        () -> Incarnations.next(numbers),
-                        new Here(
-                                parts.records(),
-                                supervisor.settings().sight(),
-                                this::heardOfNodes,
-                                home.safe().resolve("modules").toString()));
-        this.events = EventParts.of(home, supervisor.settings().sight(), members);
-        this.jobs = new Jobs(events.bus()::publish);
-        this.cluster = new ClusterCommands(new ClusterFiles(home.cluster()), this::clusterChanged);
-        this.pairs = new MirrorPairs(home, modules, cluster, members, this::pairsChanged);
-        this.maintenance = new MaintenanceKeeper(home, modules, supervisor, members, problems);
-        this.bootMark = new BootMark(home.var().resolve("safeadmin.boot"));
-        this.dispatcher =
-                new Dispatcher(
-                        handlers,
-                        jobs,
-                        new NodeForwarder(home, cluster, this::answerHere),
-                        parts.records(),
-                        problems::refreshSoon);
-        this.here = dispatcher.entry(Caller.Origin.NODE);
-        Endings endings = new Endings(parts.records());
-        this.conditions =
+        var here = new Here(records, sight, this::heardOfNodes, modulesDirectory().toString());
+        members = new ClusterMembers(() -> Incarnations.next(numbers), here);
+        moduleEvents = new ModuleEvents(home, events, sight::askNow);
+        sight.setListener(moduleEvents);
+        PeerNodes.Connector connector = (to, node) -> new NodeConnector(home, to).connect(node);
+        peerEvents = new PeerNodes(events, connector, members::others, members::silent);
+        cluster = new ClusterCommands(new ClusterFiles(home.cluster()), this::clusterChanged);
+        pairs = new MirrorPairs(home, modules, cluster, members, this::pairsChanged);
+        maintenance = new MaintenanceKeeper(home, modules, supervisor, members, problems);
+        client = new NodeClient(home, cluster, this::answerHere);
+        var jobs = new Jobs(events::publish);
+        var forwarder = new NodeForwarder(client);
+        dispatcher = new Dispatcher(handlers, jobs, forwarder, records, problems::refreshSoon);
+        var endings = new Endings(records);
+        conditions =
                 new ModuleConditions(
-                        home,
-                        modules,
-                        supervisor.settings().sight(),
-                        members::tellConditions,
-                        endings,
-                        problems);
+                        home, modules, sight, members::tellConditions, endings, problems);
         problems.setListener(conditions::tell);
-        supervisor.settings().sight().of(members::sight, conditions::moduleChanged);
-        this.states = new ModuleStates(supervisor);
-        Stops stops = new Stops(supervisor, states);
-        var nodes = new KnownNodes(home, cluster, members, this::own);
-        this.sight = new PublicSight(cluster, modules, states);
-        var services =
-                new Services(
-                        home,
-                        modules,
-                        cluster,
-                        supervisor,
-                        stops,
-                        pairs,
-                        nodes,
-                        this::idsElsewhere,
-                        this::publish);
-        this.web = new WebParts(services, members, handlers, dispatcher, events.bus());
-        this.buckets = new Buckets(home, web.entries());
-        this.configParts = new ConfigParts(services, members, handlers, here, buckets);
-        this.backups = new BackupHandlers(services, web.entries(), handlers, here);
-        this.bootStarts = new BootStarts(modules, supervisor, later, this::beforeStart);
-        this.listener = new LinkListener(here);
-        this.topology = new Topology(home, cluster, members, here);
-        this.volumes = new VolumeWatch(home, modules, supervisor, bootStarts, parts.proxies());
-        var probe = new ModuleProbe(supervisor.questions(), conditions, supervisor.settings());
-        this.health = new HealthParts(home, cluster, members, probe, handlers, here);
+        sight.of(members::sight, conditions::moduleChanged);
+        states = new ModuleStates(supervisor);
+        bootMark = new BootMark(home.var().resolve("safeadmin.boot"));
+        bootStarts = new BootStarts(modules, supervisor, later, this::beforeStart);
 
-        this.snmp = new SnmpExport(home, events.bus(), supervisor.settings().sight(), dispatcher);
-        this.notifications = new Notifications(home, cluster, web.entries());
-        this.watchdogs = new Watchdogs(home, modules, supervisor::wanted, problems);
-        this.drills = drills(parts.records());
-        this.shared = register(services, parts.records());
-    }
+        DaemonContext context = context(records);
+        Services services = services(context);
+        web = new WebParts(context, dispatcher, events);
+        buckets = new Buckets(home, web.entries());
+        var lock = new InstallLock();
+        configurator = new Configurator(services, lock);
+        receiver = new DeliveryReceiver(services, configurator, members);
+        missed = new MissedConfigurations(client, members, receiver);
+        backups = new BackupHandlers(services, web.entries(), handlers, client);
+        listener = new LinkListener(this::answerHere);
+        topology = new Topology(context);
+        volumes = new VolumeWatch(home, modules, supervisor, bootStarts, proxies);
+        probe = new ModuleProbe(supervisor.questions(), conditions, supervisor.settings());
+        var checker = new HealthChecker(home, modules, cluster, members, client::askText);
+        health = new HealthMonitor(home, modules, cluster, members, probe, checker);
+        snmp = new SnmpExport(home, events, sight, dispatcher);
+        status = new StatusHandlers(context);
+        notifications =
+                new Notifications(
+                        context, web.entries(), status::lastKnown, web.settings()::consoleUrl);
+        watchdogs = new Watchdogs(home, modules, supervisor::wanted, problems);
+        drills = new DrillHandlers(context);
 
-    private DrillHandlers drills(Records records) {
-        var query = new NodeClient(home, cluster, here);
-        return new DrillHandlers(
-                new DrillHandlers.Parts(
-                        home,
-                        modules,
-                        cluster,
-                        supervisor,
-                        bootStarts,
-                        records,
-                        query,
-                        handlers,
-                        problems));
-    }
-
-    private HandlerParts register(Services services, Records records) {
-        var query = new NodeClient(home, cluster, here);
-        var local = new LocalModules(modules, conditions, supervisor.questions());
-        var shared =
-                new HandlerParts(
-                        services,
-                        records,
-                        members,
-                        states,
-                        local,
-                        bootStarts,
-                        query,
-                        new ProblemHistory());
-        shared.registerMonitoring(handlers, problems, web);
-        shared.registerControl(handlers, maintenance, problems);
-        shared.registerData(handlers, problems);
-        shared.registerMetrics(handlers, events.bus(), health, maintenance.drain());
-        shared.registerCluster(
-                handlers,
-                topology,
-                listener,
-                new FirstModule(
-                        home,
-                        cluster,
-                        topology,
-                        here,
-                        configParts.delivery(),
-                        configParts.arbiter()));
-        events.register(handlers, modules, cluster, services.nodes(), query);
-        notifications.register(handlers, query, shared.statusSource(web));
-        new LockStore(home.arbiter()).register(handlers, problems);
+        var setup = new HandlerSetup(context, handlers);
+        setup.configuration(services, lock, configurator, receiver);
+        setup.monitoring(status, events, web);
+        setup.control(maintenance);
+        setup.data();
+        setup.cluster(topology, listener, buckets);
+        var facts = new LocalFacts(home, modules, cluster, probe);
+        new HealthHandlers(modules, facts, checker).register(handlers);
+        new MetricsHandlers(context, status, events, health, maintenance.drain())
+                .register(handlers);
         new JobHandlers(jobs).register(handlers);
         handlers.requireComplete();
-        return shared;
+    }
+
+    private DaemonContext context(Records records) {
+        return new DaemonContext(
+                home,
+                modules,
+                cluster,
+                members,
+                supervisor,
+                states,
+                new Stops(supervisor, states),
+                bootStarts,
+                records,
+                new KnownNodes(modulesDirectory(), cluster, members, this::own),
+                new LocalModules(modules, conditions, supervisor.questions()),
+                client,
+                handlers,
+                problems);
+    }
+
+    private Services services(DaemonContext context) {
+        return new Services(
+                home,
+                modules,
+                cluster,
+                supervisor,
+                context.stops(),
+                pairs,
+                context.nodes(),
+                this::idsElsewhere,
+                this::publish);
+    }
+
+    private Path modulesDirectory() {
+        return home.safe().resolve("modules");
     }
 
     /**
@@ -295,7 +284,8 @@ final class Daemon implements AutoCloseable {
     public LocalServer open() throws IOException {
         Files.createDirectories(home.cluster());
         FileModes.restrict(home, modules);
-        configParts.recover();
+        configurator.recover();
+        receiver.recover();
         drills.load();
         boolean _ = maintenance.reconcile();
         loadCluster(true);
@@ -303,7 +293,8 @@ final class Daemon implements AutoCloseable {
         supervisor.adopt(boot);
         adopted = true;
         watchdogs.start();
-        events.start();
+        peerEvents.start();
+        moduleEvents.adoptionDone();
         publish();
         bootStarts.note(boot, bootMark.exists());
         maintenance.start(bootStarts, boot);
@@ -313,9 +304,12 @@ final class Daemon implements AutoCloseable {
         problems.addSource(
                 "the host names", () -> ClusterChecks.unresolvedNames(cluster.current()));
         topology.recover();
-        health.start(problems);
+        health.register(problems);
+        var bypasses = new BypassMonitor(modules, cluster, members, probe, client::askText);
+        problems.addSource("for writes that bypass replication", bypasses);
+        problems.addSource("for shared storage", new UnfencedStorage(modules)::problems);
         drills.start();
-        snmp.start(shared::lastKnownStatus);
+        snmp.start(status::lastKnown);
         web.start(problems);
         notifications.start(problems);
         buckets.start(problems);
@@ -323,8 +317,9 @@ final class Daemon implements AutoCloseable {
         return LocalServer.open(home.controlSocket(), dispatcher.entry(Caller.Origin.LOCAL));
     }
 
+    /** Runs a request from another node, or a step of a cluster-wide operation, on this node. */
     private int answerHere(Request request, Answer answer) throws IOException {
-        return here.answer(request, answer);
+        return dispatcher.entry(Caller.Origin.NODE).answer(request, answer);
     }
 
     /** Returns when the decision about modules that is being made now is done. */
@@ -332,9 +327,21 @@ final class Daemon implements AutoCloseable {
         List<String> _ = supervisor.running();
     }
 
-    /** What the public pages may show of this node. */
-    ModuleSight sight() {
-        return sight;
+    @Override
+    public String node() {
+        Cluster applied = cluster.current();
+        return applied == null ? "" : applied.ownNode();
+    }
+
+    @Override
+    public int place() {
+        Cluster applied = cluster.current();
+        return applied == null ? 0 : applied.ownIndex();
+    }
+
+    @Override
+    public @Nullable Shown shown(String module) throws IOException {
+        return modules.configured().contains(module) ? states.shown(module) : null;
     }
 
     WebRoute webRoute() {
@@ -356,7 +363,7 @@ final class Daemon implements AutoCloseable {
                         System.Logger.Level.ERROR,
                         "the cluster is not used yet: {0}",
                         e.sentence());
-                web.clusterWaiting(cluster.waiting());
+                web.entries().clusterWaiting(cluster.waiting());
                 listener.listen(cluster.waiting());
             }
             Future<?> _ = later.schedule(this::loadLater, 1, TimeUnit.SECONDS);
@@ -384,17 +391,11 @@ final class Daemon implements AutoCloseable {
         new Shutdown(supervisor).stopAll("root", sink);
     }
 
-    /** The name of this node; empty when no cluster is configured. */
-    private String nodeName() {
-        Cluster applied = cluster.current();
-        return applied == null ? "" : applied.ownNode();
-    }
-
     private void clusterChanged(@Nullable Cluster applied) throws IOException {
         web.clusterChanged(applied);
         members.apply(applied);
         listener.apply(applied);
-        events.peers().clusterChanged(applied);
+        peerEvents.clusterChanged(applied);
         if (applied != null) {
             publish();
         }
@@ -411,25 +412,22 @@ final class Daemon implements AutoCloseable {
 
     private void heardOfNodes() {
         pairs.heard();
-        configParts.missed().heard();
-        events.peers().membersChanged();
-        web.membersChanged();
+        missed.heard();
+        peerEvents.membersChanged();
+        web.entries().membersChanged();
         maintenance.wake();
     }
 
     /** Catches up with what the other nodes were given while this one was off. */
     private void beforeStart(String module) {
-        configParts.missed().beforeStart(module);
+        missed.beforeStart(module);
         boolean _ = maintenance.reconcile();
     }
 
-    /**
-     * Tells the other nodes when a mirror has another second node than before, and whoever stands
-     * in for the module.
-     */
+    /** Informs the other nodes and the heartbeat proxies when a mirror has a new peer. */
     private void pairsChanged() {
         if (!adopted) {
-            return; // Nobody stands in yet: first it must be known which processes run.
+            return; // No proxy may start before the running processes are adopted.
         }
         publish();
         try {
@@ -445,9 +443,8 @@ final class Daemon implements AutoCloseable {
     }
 
     /**
-     * Makes a module wait again that has no second node any more. That happens to a node that was
-     * replaced while it was off: it must not begin to serve just because it hears nobody. A module
-     * that serves already goes on.
+     * Restarts the wait of a module that has lost its peer. A node that was replaced while it was
+     * off must not become primary just because it gets no heartbeats. A primary keeps running.
      */
     private void waitForPair(String module) throws IOException, CommandFailed {
         if (supervisor.runs(module) && states.of(module).state() == ModuleState.WAIT) {
@@ -458,7 +455,7 @@ final class Daemon implements AutoCloseable {
     }
 
     private void publish() {
-        events.modules().modulesChanged();
+        moduleEvents.modulesChanged();
         try {
             if (cluster.current() != null) {
                 pairs.update();
@@ -494,7 +491,7 @@ final class Daemon implements AutoCloseable {
         return new MemberTable(confinfo, table)
                 .installed(modules.installed())
                 .peers(pairs.peers())
-                .editions(configParts.versions().numbers());
+                .editions(receiver.versions().numbers());
     }
 
     @Override
@@ -508,6 +505,8 @@ final class Daemon implements AutoCloseable {
         maintenance.close();
         problems.close();
         events.close();
+        moduleEvents.close();
+        peerEvents.close();
         topology.close();
         listener.close();
         members.close();

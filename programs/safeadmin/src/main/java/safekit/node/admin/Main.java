@@ -81,8 +81,7 @@ public final class Main {
         LocalServer server = daemon.open();
         FirewallRepair.start(home);
         Path htdocs = home.safe().resolve("web/htdocs");
-        PublicPages pages =
-                PublicPages.open(PublicPages.PORT, htdocs, daemon.sight(), daemon::webRoute);
+        PublicPages pages = PublicPages.open(PublicPages.PORT, htdocs, daemon, daemon::webRoute);
         ServiceManager systemd = ServiceManager.ofThisProcess();
         Runtime.getRuntime()
                 .addShutdownHook(

@@ -1,11 +1,8 @@
 package safekit.node.admin;
 
 import org.jspecify.annotations.Nullable;
-import safekit.api.Caller;
-import safekit.api.web.WebSettings;
-import safekit.node.admin.configure.Services;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.event.EventBus;
-import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Dispatcher;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.web.account.AccountHandlers;
@@ -19,7 +16,8 @@ import safekit.node.admin.web.service.WebService;
 import safekit.node.admin.web.service.WebServiceHandlers;
 import safekit.node.admin.web.service.WebSettingsSource;
 import safekit.node.cluster.Cluster;
-import safekit.node.cluster.ClusterMembers;
+import safekit.node.cluster.ClusterCommands;
+import safekit.node.home.Home;
 import safekit.node.problem.ProblemBoard;
 import safekit.node.web.WebRoute;
 
@@ -34,31 +32,20 @@ final class WebParts implements AutoCloseable {
     private final WebGateway gateway;
 
     /** Registers the handlers; nothing runs in the background before {@link #start}. */
-    WebParts(
-            Services services,
-            ClusterMembers members,
-            Handlers handlers,
-            Dispatcher dispatcher,
-            EventBus events) {
-        var query =
-                new NodeClient(
-                        services.home(), services.cluster(), dispatcher.entry(Caller.Origin.NODE));
+    WebParts(DaemonContext context, Dispatcher dispatcher, EventBus events) {
+        Home home = context.home();
+        ClusterCommands cluster = context.cluster();
+        Handlers handlers = context.handlers();
         entries =
                 new SharedEntries(
-                        services.home(), new Peers.Linked(services.cluster(), members, query));
-        accounts = new Accounts(services.home(), entries);
-        certificates = new Certificates(services.home(), services.cluster(), entries);
-        settings =
-                new WebSettingsSource(services.home(), services.cluster(), accounts, certificates);
-        service = new WebService(services.home(), settings, presence);
+                        home, new Peers.Linked(cluster, context.members(), context.client()));
+        accounts = new Accounts(home, entries);
+        certificates = new Certificates(home, cluster, entries);
+        settings = new WebSettingsSource(home, cluster, accounts, certificates);
+        service = new WebService(home, settings, presence);
+        var server = new WebGateway.Service(settings::current, presence::announce);
         gateway =
-                new WebGateway(
-                        services.home(),
-                        services.cluster(),
-                        dispatcher,
-                        accounts,
-                        new WebGateway.Service(settings::current, presence::announce),
-                        events::isInTransition);
+                new WebGateway(home, cluster, dispatcher, accounts, server, events::isInTransition);
         settings.addListener(gateway::settingsChanged);
         new WebServiceHandlers(service, accounts, entries, certificates).register(handlers);
         certificates.register(handlers);
@@ -78,12 +65,8 @@ final class WebParts implements AutoCloseable {
         return entries;
     }
 
-    WebSettings settings() {
-        return settings.current();
-    }
-
-    @Nullable String consoleUrl() {
-        return settings.consoleUrl();
+    WebSettingsSource settings() {
+        return settings;
     }
 
     WebRoute route() {
@@ -94,16 +77,6 @@ final class WebParts implements AutoCloseable {
     void clusterChanged(@Nullable Cluster applied) {
         entries.clusterChanged(applied);
         certificates.refresh();
-    }
-
-    /** Called at boot with the stored cluster if this machine has none of its addresses. */
-    void clusterWaiting(@Nullable Cluster waiting) {
-        entries.clusterWaiting(waiting);
-    }
-
-    /** Called when a node may have come online or gone offline. Does not block. */
-    void membersChanged() {
-        entries.membersChanged();
     }
 
     @Override

@@ -32,15 +32,7 @@ import safekit.node.problem.ProblemBoard;
  * Sets up buckets as arbiters. Their credentials are shared entries, so a node that was off or was
  * replaced gets them too. Thread-safe.
  */
-public final class Buckets {
-    private final Home home;
-    private final SharedEntries entries;
-
-    public Buckets(Home home, SharedEntries entries) {
-        this.home = home;
-        this.entries = entries;
-    }
-
+public record Buckets(Home home, SharedEntries entries) {
     public void register(Handlers handlers) {
         handlers.addAction(ArbiterOperations.READ_BUCKET, this::read);
         handlers.addAction(ArbiterOperations.TEST_BUCKET, new TrialPeer.Server()::answer);

@@ -19,13 +19,13 @@ import safekit.core.replication.backup.BackupProgress;
 import safekit.core.replication.backup.RepositoryState;
 import safekit.node.admin.arbiter.BucketArguments;
 import safekit.node.admin.configure.Services;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.web.account.SharedEntries;
 import safekit.node.bucket.Bucket;
 import safekit.node.bucket.BucketAccess;
 import safekit.node.home.ModuleHome;
-import safekit.node.local.Answer;
 import safekit.node.problem.ProblemBoard;
 
 /** Registers the backup commands, and handles those about the settings. */
@@ -38,12 +38,9 @@ public final class BackupHandlers {
     private final ScheduledBackups scheduled;
     private final RestoreMarks restores;
 
-    /**
-     * @param here runs a request on this node
-     */
     public BackupHandlers(
-            Services services, SharedEntries entries, Handlers handlers, Answer.Handler here) {
-        mirrors = new Mirrors(services, here);
+            Services services, SharedEntries entries, Handlers handlers, NodeClient client) {
+        mirrors = new Mirrors(services, client);
         store = new BackupStore(entries);
         scheduled = new ScheduledBackups(mirrors, store);
         var freeze = new FreezeHandlers(mirrors);

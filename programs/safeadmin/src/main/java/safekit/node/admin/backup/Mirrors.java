@@ -14,15 +14,14 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.config.module.replication.Rfs;
 import safekit.node.admin.configure.Services;
-import safekit.node.admin.link.NodeSession;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.supervision.ModuleStates;
 import safekit.node.home.ModuleHome;
-import safekit.node.local.Answer;
 import safekit.node.setup.KeptPair;
 
 /** What the backup commands need to know about a module and its nodes. */
-record Mirrors(Services services, Answer.Handler here) {
+record Mirrors(Services services, NodeClient client) {
     ModuleHome home(String module) throws IOException, CommandFailed {
         return services.modules().requiredActive(module);
     }
@@ -85,13 +84,7 @@ record Mirrors(Services services, Answer.Handler here) {
 
     /** Runs an operation for the call's module on the other node, and returns its output. */
     String askPeer(Operation<?> operation, Call call) throws IOException, CommandFailed {
-        var sessions =
-                new NodeSession.Opener(
-                        services.home(), services.cluster().required(), here, call.caller().user());
-        try (NodeSession session = sessions.open(peer(call.module()))) {
-            return session.call(
-                            call.request(operation.arguments().with(Common.MODULE, call.module())))
-                    .strip();
-        }
+        var request = call.request(operation.arguments().with(Common.MODULE, call.module()));
+        return client.sessions(call).call(peer(call.module()), request).strip();
     }
 }

@@ -1,6 +1,7 @@
 package safekit.node.admin.backup;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -19,11 +20,13 @@ import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
-import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.core.replication.backup.BackupPlan;
 import safekit.core.replication.backup.BackupProgress;
 import safekit.core.replication.backup.DataSize;
 import safekit.core.replication.backup.RepositoryState;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Threads;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.link.NodeSession;
 import safekit.node.admin.operation.Call;
 import safekit.node.cluster.Cluster;
@@ -38,7 +41,7 @@ final class ScheduledBackups implements ProblemBoard.Source {
     private static final System.Logger LOG = System.getLogger(ScheduledBackups.class.getName());
 
     /** Limits the attempts while their outcome cannot be stored. */
-    private static final long MIN_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final Duration MIN_INTERVAL = Duration.ofSeconds(30);
 
     private final Mirrors mirrors;
     private final BackupStore store;
@@ -47,7 +50,7 @@ final class ScheduledBackups implements ProblemBoard.Source {
     private final Set<String> running = new HashSet<>();
 
     /** Used by the board's thread. */
-    private final Map<String, Long> launchedAt = new HashMap<>();
+    private final Map<String, Deadline> nextLaunch = new HashMap<>();
 
     ScheduledBackups(Mirrors mirrors, BackupStore store) {
         this.mirrors = mirrors;
@@ -97,34 +100,20 @@ final class ScheduledBackups implements ProblemBoard.Source {
 
     /** As a job, so that it appears in the command log and can be cancelled. */
     private void launch(String module) {
-        Long last = launchedAt.get(module);
-        if (last != null && System.nanoTime() - last < MIN_INTERVAL_NANOS) {
-            return;
+        Deadline next = nextLaunch.get(module);
+        if (next == null || next.hasPassed()) {
+            nextLaunch.put(module, Deadline.after(MIN_INTERVAL));
+            Threads.start("backup of " + module, () -> runJob(module));
         }
-        launchedAt.put(module, System.nanoTime());
-        List<String> words =
-                BackupOperations.NOW
-                        .arguments()
-                        .with(Common.MODULE, module)
-                        .with(Common.USER, "safekit:schedule")
-                        .words();
-        Thread.ofPlatform()
-                .daemon()
-                .name("backup of " + module)
-                .start(
-                        () -> {
-                            try (NodeSession session = NodeSession.here(mirrors.here(), "root")) {
-                                String _ =
-                                        session.call(
-                                                Request.of("root", words.toArray(String[]::new)));
-                            } catch (IOException | CommandFailed e) {
-                                LOG.log(
-                                        System.Logger.Level.WARNING,
-                                        "backup of {0}: {1}",
-                                        module,
-                                        e.getMessage());
-                            }
-                        });
+    }
+
+    private void runJob(String module) {
+        var backup = BackupOperations.NOW.arguments().with(Common.MODULE, module);
+        try (NodeSession session = mirrors.client().local(NodeClient.ROOT)) {
+            session.call(NodeClient.request(backup.with(Common.USER, "safekit:schedule")));
+        } catch (IOException | CommandFailed e) {
+            LOG.log(System.Logger.Level.WARNING, "backup of {0}: {1}", module, e.getMessage());
+        }
     }
 
     void now(Call call) throws IOException, CommandFailed {

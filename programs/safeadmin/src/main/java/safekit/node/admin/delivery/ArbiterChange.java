@@ -10,11 +10,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Problem.Code;
+import safekit.api.catalog.ArbiterOperations;
 import safekit.api.catalog.LockOperations;
 import safekit.core.base.BucketUrl;
 import safekit.core.config.compare.Difference;
@@ -26,17 +26,18 @@ import safekit.core.config.module.network.ArbiterText;
 import safekit.core.config.module.network.Heart;
 import safekit.core.config.xml.XmlBytes;
 import safekit.core.ha.protection.Protection;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Poll;
 import safekit.linux.file.DurableFile;
 import safekit.node.admin.arbiter.BucketArguments;
 import safekit.node.admin.arbiter.Buckets;
 import safekit.node.admin.configure.ProtectionCheck;
-import safekit.node.admin.configure.Services;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.install.Delivery;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.link.NodeSession;
 import safekit.node.admin.operation.Call;
 import safekit.node.home.ModuleHome;
-import safekit.node.local.Answer;
 import safekit.node.setup.KeptPair;
 import safekit.node.store.ResourceStore;
 
@@ -44,17 +45,12 @@ import safekit.node.store.ResourceStore;
  * Carries out {@code arbiter add} and {@code arbiter remove}: edits userconfig.xml, and applies it
  * on both nodes of the mirror or on neither. Thread-safe.
  */
-public final class ArbiterChange {
+public record ArbiterChange(DaemonContext context, ModuleDelivery delivery, Buckets buckets) {
     private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /** The values of {@code arbiter.lock} with which the arbiter can decide. */
     private static final Set<String> WORKING = Set.of("free", "local", "remote");
-
-    private final Services services;
-    private final ModuleDelivery delivery;
-    private final Answer.Handler here;
-    private final Buckets buckets;
 
     /** A mirror that is configured on this node. */
     private record Mirror(ModuleHome home, ModuleConfig config, Heart heart, List<String> pair) {
@@ -63,29 +59,25 @@ public final class ArbiterChange {
         }
     }
 
-    /**
-     * @param here runs a request on this node
-     */
-    public ArbiterChange(
-            Services services, ModuleDelivery delivery, Answer.Handler here, Buckets buckets) {
-        this.buckets = buckets;
-        this.services = services;
-        this.delivery = delivery;
-        this.here = here;
-    }
-
-    public synchronized void add(String typed, Call call) throws IOException, CommandFailed {
+    public synchronized void add(Call call) throws IOException, CommandFailed {
+        String typed = call.get(ArbiterOperations.NODE);
         BucketUrl bucket = BucketUrl.isMeant(typed) ? BucketArguments.url(typed) : null;
         String arbiter = bucket == null ? typed : bucket.toString();
         Mirror mirror = mirror(call.module());
-        var check = new ProtectionCheck(services.home(), services.cluster().required());
+        var check = new ProtectionCheck(context.home(), context.cluster().required());
         check.requireSuitable(arbiter, mirror.pair());
         Arbiter before = mirror.heart().arbiter();
         boolean isNew = before == null || !before.name().equals(arbiter);
         if (bucket == null) {
             check.requireSupport(List.of(arbiter));
         } else if (!isNew) {
-            buckets.prepare(mirror.name(), bucket, false, mirror.pair(), sessions(call), call);
+            buckets.prepare(
+                    mirror.name(),
+                    bucket,
+                    false,
+                    mirror.pair(),
+                    context.client().sessions(call),
+                    call);
         }
         if (!isNew && !arbitersDiffer(mirror)) {
             call.step("%s is already the arbiter of %s".formatted(arbiter, mirror.name()));
@@ -98,13 +90,8 @@ public final class ArbiterChange {
         if (isNew) {
             prepare(arbiter, mirror.name(), mirror.pair(), call);
         }
-        Duration timeout =
-                before != null
-                        ? before.timeout()
-                        : Collections.min(
-                                List.of(
-                                        Arbiter.DEFAULT_TIMEOUT,
-                                        Arbiter.maxTimeout(mirror.heart())));
+        var limits = List.of(Arbiter.DEFAULT_TIMEOUT, Arbiter.maxTimeout(mirror.heart()));
+        Duration timeout = before == null ? Collections.min(limits) : before.timeout();
         long startMicros = TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis());
         apply(mirror, xml -> ArbiterText.with(xml, arbiter, timeout), call);
         buckets.keepOnly(mirror.name(), arbiter);
@@ -133,23 +120,21 @@ public final class ArbiterChange {
     /** Readies a new arbiter, without any lock that it may still store from an earlier use. */
     public void prepare(String arbiter, String module, List<String> pair, Call call)
             throws IOException, CommandFailed {
-        NodeSession.Opener sessions = sessions(call);
+        NodeSession.Opener sessions = context.client().sessions(call);
         if (BucketUrl.isMeant(arbiter)) {
             buckets.prepare(module, BucketArguments.url(arbiter), true, pair, sessions, call);
             return;
         }
         var forget = LockOperations.FORGET.arguments().with(Common.MODULE, module);
-        try (NodeSession session = sessions.open(arbiter)) {
-            String _ = session.call(call.request(forget));
-        }
+        sessions.call(arbiter, call.request(forget));
     }
 
     private Mirror mirror(String name) throws IOException, CommandFailed {
-        if (!services.modules().isConfigured(Modules.valid(name))) {
+        if (!context.modules().isConfigured(Modules.valid(name))) {
             refuseIfElsewhere(name);
         }
-        ModuleHome module = services.modules().requiredActive(name);
-        ModuleConfig config = services.modules().active(name);
+        ModuleHome module = context.modules().requiredActive(name);
+        ModuleConfig config = context.modules().active(name);
         Heart heart = config == null ? null : config.heart();
         if (config == null || heart == null) {
             throw new CommandFailed(Code.INVALID_ARGUMENT, name + " is not a mirror")
@@ -166,7 +151,7 @@ public final class ArbiterChange {
 
     private void refuseIfElsewhere(String name) throws IOException, CommandFailed {
         List<String> nodes =
-                services.nodes().tables().stream()
+                context.nodes().tables().stream()
                         .filter(t -> t.modules().stream().anyMatch(m -> m.name().equals(name)))
                         .map(table -> table.confinfo().node())
                         .toList();
@@ -177,7 +162,7 @@ public final class ArbiterChange {
     }
 
     private boolean arbitersDiffer(Mirror mirror) throws IOException, CommandFailed {
-        return services.nodes().tables().stream()
+        return context.nodes().tables().stream()
                         .flatMap(table -> table.modules().stream())
                         .filter(module -> module.name().equals(mirror.name()))
                         .map(module -> module.shared().getOrDefault(SharedSettings.ARBITER, ""))
@@ -189,7 +174,7 @@ public final class ArbiterChange {
     /** A delivery copies all files of the module, so it must not carry other changes along. */
     private void requireNoOtherChange(Mirror mirror) throws IOException, CommandFailed {
         ModuleHome module = mirror.home();
-        if (new Delivery(services.modules(), module).isEdited()) {
+        if (new Delivery(context.modules(), module).isEdited()) {
             throw new CommandFailed(
                             Code.CONFLICT, module.current() + " has changes that are not applied")
                     .because("this command would apply them too")
@@ -199,7 +184,7 @@ public final class ArbiterChange {
                             "safekit -H %s -E %s"
                                     .formatted(String.join(",", mirror.pair()), mirror.name()));
         }
-        List<Difference> differences = services.nodes().differences(mirror.name());
+        List<Difference> differences = context.nodes().differences(mirror.name());
         if (!differences.isEmpty() && !arbitersDiffer(mirror)) {
             throw new CommandFailed(
                             Code.CONFLICT,
@@ -210,7 +195,7 @@ public final class ArbiterChange {
     }
 
     private void requirePeer(Mirror mirror, Call call) throws IOException, CommandFailed {
-        NodeSession.Opener sessions = sessions(call);
+        NodeSession.Opener sessions = context.client().sessions(call);
         for (String node : mirror.pair()) {
             try {
                 sessions.open(node).close();
@@ -220,11 +205,6 @@ public final class ArbiterChange {
         }
     }
 
-    private NodeSession.Opener sessions(Call call) throws CommandFailed {
-        return new NodeSession.Opener(
-                services.home(), services.cluster().required(), here, call.caller().user());
-    }
-
     private void apply(Mirror mirror, UnaryOperator<String> edit, Call call)
             throws IOException, CommandFailed {
         Path file = mirror.home().userconfig();
@@ -232,10 +212,10 @@ public final class ArbiterChange {
         String edited = edit.apply(XmlBytes.decode(file.toString(), original).usable());
         DurableFile.rewrite(file, edited.getBytes(StandardCharsets.UTF_8));
         try {
-            var _ = delivery.deliverToAll(mirror.pair(), mirror.name(), call);
+            var _ = delivery.deliverToAll(mirror.pair(), mirror.name(), call, () -> {});
         } catch (IOException | CommandFailed failed) {
             // A delivery from the other node may have applied its own file in the meantime.
-            if (new Delivery(services.modules(), mirror.home()).isEdited()) {
+            if (new Delivery(context.modules(), mirror.home()).isEdited()) {
                 DurableFile.rewrite(file, original);
             }
             throw failed;
@@ -248,15 +228,15 @@ public final class ArbiterChange {
     private void awaitProtection(Mirror mirror, String node, long sinceMicros, Call call)
             throws IOException {
         String name = mirror.name();
-        if (!services.supervisor().runs(name)) {
+        if (!context.runs(name)) {
             call.step(
                     "The arbiter %s protects %s once the module has been started on both nodes"
                             .formatted(node, name));
             return;
         }
-        long deadline = System.nanoTime() + CONFIRMATION_TIMEOUT.toNanos();
+        Deadline deadline = Deadline.after(CONFIRMATION_TIMEOUT);
         while (!isWorking(mirror.home(), sinceMicros)) {
-            if (call.isCancelled() || System.nanoTime() - deadline > 0) {
+            if (call.isCancelled() || !Poll.again(deadline, POLL_INTERVAL)) {
                 call.warn(
                         ("Warning: both nodes must register with the arbiter %s before %s can fail"
                                         + " over, and that has not happened yet. Start the module"
@@ -264,7 +244,6 @@ public final class ArbiterChange {
                                 .formatted(node, name));
                 return;
             }
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
         call.step("The arbiter %s protects %s from split brain".formatted(node, name));
     }

@@ -1,7 +1,10 @@
 package safekit.node.admin.delivery;
 
+import static safekit.node.admin.link.NodeClient.ROOT;
+
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -9,13 +12,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
@@ -25,13 +26,15 @@ import safekit.api.config.DeliveryOutcome;
 import safekit.core.config.delivery.Held;
 import safekit.core.ha.farm.MemberTable;
 import safekit.core.protocol.local.LocalMessage.Request;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Poll;
+import safekit.linux.concurrent.Threads;
 import safekit.node.admin.install.ConfigVersions;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.link.NodeSession;
 import safekit.node.cluster.Cluster;
-import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterMembers;
-import safekit.node.home.Home;
-import safekit.node.local.Answer;
 
 /**
  * Fetches the module configurations that the other nodes got while this one was offline or cut off,
@@ -39,29 +42,26 @@ import safekit.node.local.Answer;
  */
 public final class MissedConfigurations {
     private static final System.Logger LOG = System.getLogger(MissedConfigurations.class.getName());
-    static final String USER = "root";
 
     /** How long a start waits for the other nodes' tables, which may be sent rarely. */
-    private static final long TABLES_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final Duration TABLES_TIMEOUT = Duration.ofSeconds(10);
 
     /** How long a start waits for a delivery in progress. */
-    private static final long DELIVERY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(30);
 
     /** How long a start then waits at most for this node to fetch what it missed. */
     private static final long BEFORE_START_SECONDS = 30;
 
-    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final Duration POLL = Duration.ofMillis(50);
 
     /** The delay before retrying a configuration that this node has refused. */
-    private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(2);
+    private static final Duration PAUSE = Duration.ofMinutes(2);
 
-    private final Home home;
-    private final ClusterCommands cluster;
+    private final NodeClient client;
     private final ClusterMembers members;
     private final DeliveryReceiver deliveries;
     private final ConfigVersions versions;
-    private final Answer.Handler here;
 
     /** The versions that are not for this node, by module. */
     private final Map<String, Set<Long>> foreign = new HashMap<>();
@@ -69,31 +69,20 @@ public final class MissedConfigurations {
     /** The last warning for each module, so that each is logged only once. */
     private final Map<String, String> lastWarning = new ConcurrentHashMap<>();
 
-    /** When this node refused what it missed, by module. The next start does not wait for that. */
-    private final Map<String, Long> refusedAt = new HashMap<>();
+    /** When a refused configuration is tried again, by module. A start tries it at once. */
+    private final Map<String, Deadline> retries = new HashMap<>();
 
-    private final ScheduledExecutorService later =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().name("missed configurations").daemon().factory());
+    private final ScheduledExecutorService later = Threads.scheduler("missed configurations");
 
     /** Whether a check of all modules is scheduled. */
     private final AtomicBoolean due = new AtomicBoolean();
 
-    /**
-     * @param here carries out commands on this node
-     */
     public MissedConfigurations(
-            Home home,
-            ClusterCommands cluster,
-            ClusterMembers members,
-            DeliveryReceiver deliveries,
-            Answer.Handler here) {
-        this.home = home;
-        this.cluster = cluster;
+            NodeClient client, ClusterMembers members, DeliveryReceiver deliveries) {
+        this.client = client;
         this.members = members;
         this.deliveries = deliveries;
         this.versions = deliveries.versions();
-        this.here = here;
     }
 
     /** Called when the table of another node has changed. Does not block. */
@@ -113,18 +102,14 @@ public final class MissedConfigurations {
      * more than the newest configuration.
      */
     public void beforeStart(String module) {
-        long begin = System.nanoTime();
-        while (!members.isSettled() && System.nanoTime() - begin < TABLES_TIMEOUT_NANOS) {
-            LockSupport.parkNanos(POLL_NANOS);
-        }
+        Deadline deliveryEnd = Deadline.after(DELIVERY_TIMEOUT);
+        Poll.until(TABLES_TIMEOUT, POLL, members::isSettled);
         // A module that runs could not go back to the former configuration.
-        while (deliveries.isActive(module) && System.nanoTime() - begin < DELIVERY_TIMEOUT_NANOS) {
-            LockSupport.parkNanos(POLL_NANOS);
-        }
+        Poll.until(deliveryEnd.remaining(), POLL, () -> !deliveries.isActive(module));
         Future<?> done =
                 later.submit(
                         () -> {
-                            refusedAt.remove(module);
+                            retries.remove(module);
                             lastWarning.remove(module);
                             if (!advance(module) && !lastWarning.containsKey(module)) {
                                 // A newer version may follow the one that was interrupted.
@@ -132,12 +117,14 @@ public final class MissedConfigurations {
                             }
                             endOrphan(module);
                         });
+        Interrupts.run(() -> awaitCatchUp(module, done));
+    }
+
+    private void awaitCatchUp(String module, Future<?> done) throws InterruptedException {
         try {
             done.get(BEFORE_START_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException | ExecutionException late) {
             warn(module, "it starts before it is known what this node missed: " + late);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 
@@ -173,7 +160,7 @@ public final class MissedConfigurations {
             open |= !advance(module);
         }
         if (open) {
-            scheduleCheck(RETRY_NANOS);
+            scheduleCheck(RETRY.toNanos());
         }
     }
 
@@ -182,15 +169,15 @@ public final class MissedConfigurations {
      * is left to do, as far as that is known.
      */
     private boolean advance(String module) {
-        Long refused = refusedAt.get(module);
-        if (refused != null && System.nanoTime() - refused < PAUSE_NANOS) {
+        Deadline retry = retries.get(module);
+        if (retry != null && !retry.hasPassed()) {
             return false;
         }
         try {
-            Cluster now = cluster.current();
+            Cluster now = client.clusters().current();
             return now == null
                     || now.key().bytes() == null
-                    || catchUp(module, new NodeSession.Opener(home, now, here, USER));
+                    || catchUp(module, client.sessions(now, ROOT));
         } catch (IOException | CommandFailed e) {
             warn(module, String.valueOf(e.getMessage()));
             return false;
@@ -256,13 +243,11 @@ public final class MissedConfigurations {
                                 Common.COMMAND_LINE,
                                 "-E %s, which was interrupted".formatted(module));
         var output = new StringBuilder();
-        try (NodeSession session = NodeSession.here(here, USER)) {
-            var request = new Request(USER, "/", Map.of(), step.words());
-            if (session.ask(request, each -> output.append(each.text())) != 0) {
-                refusedAt.put(module, System.nanoTime());
-                throw new CommandFailed(Problem.Code.FAILED, "the interrupted -E does not end")
-                        .because(output.toString());
-            }
+        Request request = NodeClient.request(step);
+        if (client.local(ROOT).ask(request, each -> output.append(each.text())) != 0) {
+            retries.put(module, Deadline.after(PAUSE));
+            throw new CommandFailed(Problem.Code.FAILED, "the interrupted -E does not end")
+                    .because(output.toString());
         }
     }
 
@@ -270,7 +255,7 @@ public final class MissedConfigurations {
             throws IOException, CommandFailed {
         ConfigVersions.Stored missed =
                 new VersionSource(sessions, from, module)
-                        .download(home.var().resolve("deliveries"));
+                        .download(client.home().var().resolve("deliveries"));
         try {
             if (missed.nodes().contains(sessions.ownNode())) {
                 apply(module, from, missed, sessions.ownNode());
@@ -295,9 +280,9 @@ public final class MissedConfigurations {
                         DeliverySteps.Context.newId(),
                         module,
                         "-E %s, missed, from %s".formatted(module, from),
-                        step -> new Request(USER, "/", missed.variables().values(), step.words()),
+                        step -> new Request(ROOT, "/", missed.variables().values(), step.words()),
                         each -> output.append(each.text()));
-        try (NodeSession session = NodeSession.here(here, USER)) {
+        try (NodeSession session = client.local(ROOT)) {
             var steps = new DeliverySteps(context, self, session);
             if (steps.begin(from, true) == null) {
                 throw new CommandFailed(Problem.Code.BUSY, output.toString());
@@ -313,7 +298,7 @@ public final class MissedConfigurations {
                             && steps.apply();
             boolean ended = applied ? steps.end() : steps.undo();
             if (!applied || !ended) {
-                refusedAt.put(module, System.nanoTime());
+                retries.put(module, Deadline.after(PAUSE));
                 throw new CommandFailed(
                                 Problem.Code.FAILED,
                                 "it does not get the configuration that %s has".formatted(from))

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,53 +27,38 @@ import safekit.core.config.delivery.Held;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.network.Arbiter;
 import safekit.core.protocol.local.LocalMessage.Request;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Poll;
+import safekit.linux.concurrent.Threads;
 import safekit.node.admin.configure.ProtectionCheck;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.install.Configuration;
 import safekit.node.admin.install.Delivery;
-import safekit.node.admin.install.Modules;
 import safekit.node.admin.link.NodeSession;
 import safekit.node.admin.operation.Call;
-import safekit.node.cluster.ClusterCommands;
-import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
-import safekit.node.local.Answer;
 
 /**
  * Coordinates {@code -E}: applies the configuration that was edited on this node on several nodes,
  * on all of them or on none. Thread-safe.
  */
-public final class ModuleDelivery {
+public record ModuleDelivery(DaemonContext context) {
     /** How long to retry: a node that has just lost power counts as online for some seconds. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(15);
 
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
     private static final Duration CANCEL_POLL = Duration.ofMillis(10);
 
-    private final Home home;
-    private final ClusterCommands cluster;
-    private final Answer.Handler here;
-    private final Predicate<String> isOffline;
-
-    /**
-     * @param here runs a request on this node
-     */
-    public ModuleDelivery(
-            Home home, ClusterCommands cluster, Answer.Handler here, Predicate<String> isOffline) {
-        this.home = home;
-        this.cluster = cluster;
-        this.here = here;
-        this.isOffline = isOffline;
-    }
-
     /** Skips nodes that are offline. They catch up later ({@link MissedConfigurations}). */
     public ExportedModule deliver(List<String> nodes, String module, Call call)
             throws IOException, CommandFailed {
-        return run(nodes, module, call, node -> nodes.size() > 1 && isOffline.test(node), () -> {});
+        Predicate<String> maySkip = node -> nodes.size() > 1 && context.members().isOff(node);
+        return run(nodes, module, call, maySkip, () -> {});
     }
 
     /** All nodes of the cluster except the module's arbiter, which is what {@code "*"} means. */
     public List<String> allNodes(String module, Call call) throws IOException, CommandFailed {
-        var nodes = new ArrayList<>(cluster.required().config().nodes());
+        var nodes = new ArrayList<>(context.cluster().required().config().nodes());
         Arbiter arbiter = ProtectionCheck.arbiter(edited(module, call));
         if (arbiter != null && nodes.size() > 2) {
             nodes.remove(arbiter.name());
@@ -84,18 +68,12 @@ public final class ModuleDelivery {
 
     private @Nullable ModuleConfig edited(String module, Call call)
             throws IOException, CommandFailed {
-        ModuleHome files = new Modules(home).required(module);
+        ModuleHome files = context.modules().required(module);
         return Configuration.readable(files, call.environment());
     }
 
     /** Like {@link #deliver}, but fails unless every node answers. */
-    public ExportedModule deliverToAll(List<String> nodes, String module, Call call)
-            throws IOException, CommandFailed {
-        return run(nodes, module, call, _ -> false, () -> {});
-    }
-
-    /** Like {@link #deliverToAll}, with work to do between checking and applying. */
-    public ExportedModule deliverNew(
+    public ExportedModule deliverToAll(
             List<String> nodes, String module, Call call, Preparation preparation)
             throws IOException, CommandFailed {
         return run(nodes, module, call, _ -> false, preparation);
@@ -113,10 +91,11 @@ public final class ModuleDelivery {
             Predicate<String> maySkip,
             Preparation preparation)
             throws IOException, CommandFailed {
-        var sessions = new NodeSession.Opener(home, cluster.required(), here, call.caller().user());
-        var modules = new Modules(home);
+        var sessions = context.client().sessions(call);
+        var modules = context.modules();
         Delivery.Content content =
-                Delivery.Content.of(home, modules, modules.required(module), call.environment());
+                Delivery.Content.of(
+                        context.home(), modules, modules.required(module), call.environment());
         try (var run = new Run(nodes, module, content, sessions, call, preparation)) {
             if (content.mirror() && nodes.size() > 2) {
                 throw new CommandFailed(
@@ -129,7 +108,7 @@ public final class ModuleDelivery {
             }
             List<String> reached = run.connect(maySkip);
             // An older node would only report an unknown element.
-            new ProtectionCheck(home, cluster.required())
+            new ProtectionCheck(context.home(), context.cluster().required())
                     .requireSupport(reached, edited(module, call));
             requireAccepted(Distribution.run(reached, sessions.ownNode(), run), module, call);
             List<String> offline = nodes.stream().filter(node -> !reached.contains(node)).toList();
@@ -241,7 +220,7 @@ public final class ModuleDelivery {
 
         private @Nullable NodeSession session(String node, Predicate<String> maySkip)
                 throws CommandFailed {
-            long deadline = System.nanoTime() + CONNECT_TIMEOUT.toNanos();
+            Deadline deadline = Deadline.after(CONNECT_TIMEOUT);
             while (true) {
                 try {
                     return sessions.open(node);
@@ -249,10 +228,9 @@ public final class ModuleDelivery {
                     if (maySkip.test(node)) {
                         return null;
                     }
-                    if (call.isAbandoned() || System.nanoTime() - deadline > 0) {
+                    if (call.isAbandoned() || !Poll.again(deadline, RETRY_INTERVAL)) {
                         throw unreachable; // It is online, so it must not differ from the others.
                     }
-                    LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
                 }
             }
         }
@@ -305,11 +283,8 @@ public final class ModuleDelivery {
          * which makes the node kill the script, and opens a new one for the rollback.
          */
         private boolean cancellable(String node, Supplier<Boolean> step) {
-            var thread = Thread.ofPlatform().name("delivery to " + node).daemon();
-            CompletableFuture<Boolean> done = CompletableFuture.supplyAsync(step, thread::start);
-            while (!done.isDone() && !call.isCancelled()) {
-                LockSupport.parkNanos(CANCEL_POLL.toNanos());
-            }
+            CompletableFuture<Boolean> done = Threads.supply("delivery to " + node, step);
+            Poll.until(Deadline.UNLIMITED, CANCEL_POLL, () -> done.isDone() || call.isCancelled());
             if (!done.isDone()) {
                 try {
                     Objects.requireNonNull(open.get(node)).close();

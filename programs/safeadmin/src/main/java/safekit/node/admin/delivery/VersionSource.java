@@ -6,10 +6,9 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Operation;
@@ -23,21 +22,19 @@ import safekit.linux.file.FileTree;
 import safekit.node.admin.install.ConfigVersions;
 import safekit.node.admin.install.Delivery;
 import safekit.node.admin.install.UsedVariables;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.link.NodeSession;
 
 /** Asks another node about its version of a module's configuration. */
 record VersionSource(NodeSession.Opener sessions, String node, String module) {
-    private static final System.Logger LOG = System.getLogger(VersionSource.class.getName());
-
     /** A node can be online and yet not answer, for example because its disk hangs. */
-    private static final long TIMEOUT_SECONDS = 60;
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     DeliveryOutcome outcome() throws IOException, CommandFailed {
         var reply = new StringBuilder();
         try (NodeSession session = open()) {
-            int code =
-                    session.ask(
-                            request(DeliveryOperations.OUTCOME), each -> reply.append(each.text()));
+            Request request = request(DeliveryOperations.OUTCOME);
+            int code = session.ask(request, each -> reply.append(each.text()));
             DeliveryOutcome outcome = DeliveryOutcome.parse(code, reply.toString());
             if (outcome == null) {
                 throw refusal(reply.toString().strip());
@@ -90,8 +87,7 @@ record VersionSource(NodeSession.Opener sessions, String node, String module) {
     }
 
     private Request request(Operation<?> operation) {
-        var arguments = operation.arguments().with(Common.MODULE, module);
-        return Request.of(MissedConfigurations.USER, arguments.words().toArray(String[]::new));
+        return NodeClient.request(operation.arguments().with(Common.MODULE, module));
     }
 
     private CommandFailed refusal(String reply) {
@@ -100,17 +96,7 @@ record VersionSource(NodeSession.Opener sessions, String node, String module) {
 
     /** Opens a session that is closed after the timeout. */
     private NodeSession open() throws CommandFailed {
-        NodeSession session = sessions.open(node);
-        CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .execute(
-                        () -> {
-                            try {
-                                session.close();
-                            } catch (IOException e) {
-                                LOG.log(System.Logger.Level.DEBUG, "closing: {0}", e.getMessage());
-                            }
-                        });
-        return session;
+        return sessions.open(node).abortOn(NodeClient.after(TIMEOUT));
     }
 
     private static String line(BufferedReader lines) throws IOException {

@@ -26,10 +26,10 @@ import safekit.core.ha.drill.DrillRecord.Phase;
 import safekit.core.ha.drill.DrillRefusals;
 import safekit.core.ha.drill.DrillStep;
 import safekit.core.ha.drill.DrillView;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Json;
-import safekit.node.admin.supervision.ModuleStates;
 import safekit.node.admin.supervision.SupervisedProcess;
 import safekit.node.admin.supervision.Supervisor;
 import safekit.node.store.Dates;
@@ -54,12 +54,12 @@ final class DrillAgent {
 
     private static final int MAX_QUOTED_DIFFERENCES = 3;
 
-    private final DrillHandlers.Parts parts;
+    private final DaemonContext context;
     private final DrillStore store;
     private final Set<String> coordinated = ConcurrentHashMap.newKeySet();
 
-    DrillAgent(DrillHandlers.Parts parts, DrillStore store) {
-        this.parts = parts;
+    DrillAgent(DaemonContext context, DrillStore store) {
+        this.context = context;
         this.store = store;
     }
 
@@ -90,7 +90,7 @@ final class DrillAgent {
             case WRITE_CANARY -> Canary.write(asPrimary(call));
             case CHECK_CANARY ->
                     finding = Canary.isIntact(open(call)) ? null : open(call).setup().canary();
-            case PROBE -> finding = DrillProbe.failure(parts.home(), open(call), value);
+            case PROBE -> finding = DrillProbe.failure(context.home(), open(call), value);
             case KILL -> {
                 Canary.write(asPrimary(call));
                 victim(module)
@@ -104,7 +104,8 @@ final class DrillAgent {
             }
             case FALL_SILENT -> {
                 Canary.write(asPrimary(call));
-                parts.supervisor().killSilently(module, Duration.ofSeconds(Long.parseLong(value)));
+                context.supervisor()
+                        .killSilently(module, Duration.ofSeconds(Long.parseLong(value)));
             }
             case END_SILENCE -> endSilence(module);
             case VERIFY -> finding = differences(call);
@@ -140,11 +141,11 @@ final class DrillAgent {
     }
 
     private DisplayState state(String module) throws IOException {
-        return new ModuleStates(parts.supervisor()).of(module);
+        return context.states().of(module);
     }
 
     private Optional<Victim> victim(String module) throws IOException {
-        ModuleConfig config = parts.modules().active(module);
+        ModuleConfig config = context.modules().active(module);
         return config == null ? Optional.empty() : Victim.of(config);
     }
 
@@ -153,12 +154,12 @@ final class DrillAgent {
         boolean coordinating = coordinated.contains(module);
         DrillRecord stored = store.find(module);
         DrillView.Status status = status(module, stored);
-        String node = parts.cluster().required().ownNode();
-        long lastLine = parts.records().lastLine(module);
+        String node = context.cluster().required().ownNode();
+        long lastLine = context.records().lastLine(module);
         List<LogEntry> entries =
                 afterLine.isEmpty()
                         ? List.of()
-                        : parts.records().logAfter(module, Long.parseLong(afterLine), false);
+                        : context.records().logAfter(module, Long.parseLong(afterLine), false);
         long now = Dates.nowMicros();
         return new DrillView(
                 status,
@@ -177,19 +178,19 @@ final class DrillAgent {
 
     private DrillView.Status status(String module, @Nullable DrillRecord stored)
             throws IOException {
-        Supervisor supervisor = parts.supervisor();
+        Supervisor supervisor = context.supervisor();
         boolean killed =
                 stored != null
                         && stored.phase() == Phase.OPEN
                         && stored.drill().hasReached(DrillStep.KILL)
                         && victim(module).filter(each -> each.processes().isEmpty()).isPresent();
         boolean stopped =
-                !parts.boots().awaits(module)
+                !context.boots().awaits(module)
                         && !supervisor.running().contains(module)
                         && !supervisor.isClosing();
         boolean suspended =
-                !supervisor.settings().failover(parts.home().module(module))
-                        || parts.board().all().stream()
+                !supervisor.settings().failover(context.home().module(module))
+                        || context.board().all().stream()
                                 .anyMatch(
                                         each ->
                                                 each.suspension() != null
@@ -201,7 +202,7 @@ final class DrillAgent {
 
     private @Nullable String differences(Call call) throws IOException, CommandFailed {
         VerificationReport report =
-                parts.handlers()
+                context.handlers()
                         .invoke(
                                 ReplicationOperations.RFSVERIFY
                                         .arguments()
@@ -220,7 +221,7 @@ final class DrillAgent {
     }
 
     void endSilence(String module) {
-        SupervisedProcess process = parts.supervisor().process(module);
+        SupervisedProcess process = context.supervisor().process(module);
         if (process != null) {
             process.endSilence();
         }
@@ -235,7 +236,7 @@ final class DrillAgent {
         }
         Drill drill = store.update(stored, each -> each.advancedTo(Phase.RELEASED)).drill();
         endSilence(module);
-        boolean configured = parts.modules().isConfigured(module);
+        boolean configured = context.modules().isConfigured(module);
         DisplayState state = state(module);
         if (configured && !state.isReady()) {
             return;
@@ -246,7 +247,7 @@ final class DrillAgent {
         if (!Canary.exists(drill)) {
             if (configured && drill.steps().size() > 1) {
                 var _ =
-                        parts.handlers()
+                        context.handlers()
                                 .invoke(
                                         ControlOperations.RESETLOOP
                                                 .arguments()

@@ -18,16 +18,9 @@ import safekit.core.diagnostics.problem.Language;
 import safekit.core.ha.drill.DrillPlan;
 import safekit.core.ha.drill.DrillRecord;
 import safekit.core.ha.drill.DrillRefusals;
-import safekit.node.admin.install.Modules;
-import safekit.node.admin.link.NodeClient;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.admin.proxy.Records;
-import safekit.node.admin.supervision.BootStarts;
-import safekit.node.admin.supervision.Supervisor;
-import safekit.node.cluster.ClusterCommands;
-import safekit.node.home.Home;
-import safekit.node.problem.ProblemBoard;
 
 /** {@code safekit drill} and {@code safekit drill report} (docs/manual/drill.md). */
 public final class DrillHandlers {
@@ -59,29 +52,17 @@ public final class DrillHandlers {
                     "node drain",
                     "rfs open");
 
-    private final Parts parts;
+    private final DaemonContext context;
     private final DrillStore store;
     private final DrillAgent agent;
     private volatile boolean started;
 
-    /** What drills use of safeadmin. */
-    public record Parts(
-            Home home,
-            Modules modules,
-            ClusterCommands cluster,
-            Supervisor supervisor,
-            BootStarts boots,
-            Records records,
-            NodeClient query,
-            Handlers handlers,
-            ProblemBoard board) {}
-
     /** Registers the handlers; nothing runs in the background before {@link #start}. */
-    public DrillHandlers(Parts parts) {
-        this.parts = parts;
-        store = new DrillStore(parts.home());
-        agent = new DrillAgent(parts, store);
-        Handlers handlers = parts.handlers();
+    public DrillHandlers(DaemonContext context) {
+        this.context = context;
+        store = new DrillStore(context.home());
+        agent = new DrillAgent(context, store);
+        Handlers handlers = context.handlers();
         handlers.add(DrillOperations.DRILL, this::drill);
         handlers.add(DrillOperations.REPORT, this::report);
         handlers.add(DrillOperations.NODE, this::answer);
@@ -93,13 +74,13 @@ public final class DrillHandlers {
 
     /** Call this before the first command can arrive. */
     public void load() throws IOException {
-        parts.modules().configured().forEach(store::load);
+        context.modules().configured().forEach(store::load);
     }
 
     /** Call this once it is known which modules run or will start. */
     public void start() {
         started = true;
-        parts.board().addSource("the failover drills", new DrillKeeper(parts, store, agent));
+        context.board().addSource("the failover drills", new DrillKeeper(context, store, agent));
     }
 
     private DrillReply answer(Call call) throws IOException, CommandFailed {
@@ -110,14 +91,16 @@ public final class DrillHandlers {
     }
 
     private DrillReport drill(Call call) throws IOException, CommandFailed {
-        String module = parts.modules().requiredActive(call.module()).name();
+        String module = context.configured(call).name();
         checkArguments(call);
         Language language = language(call);
         JobSummary job = call.job();
         var nodes =
                 new DrillNodes(
-                        parts.query(), module, job == null ? System.currentTimeMillis() : job.id());
-        var planner = new DrillPlanner(parts, call, nodes, language);
+                        context.client(),
+                        module,
+                        job == null ? System.currentTimeMillis() : job.id());
+        var planner = new DrillPlanner(context, call, nodes, language);
         DrillPlan plan = planner.plan();
         if (call.has(Common.DRY_RUN)) {
             return DrillReport.of(plan, language);
@@ -164,7 +147,7 @@ public final class DrillHandlers {
     }
 
     private DrillReport report(Call call) throws IOException, CommandFailed {
-        String module = parts.modules().required(call.module()).name();
+        String module = context.installed(call).name();
         DrillRecord stored = store.find(module);
         if (stored == null) {
             throw new CommandFailed(

@@ -14,6 +14,7 @@ import safekit.core.ha.drill.DrillRecord;
 import safekit.core.ha.drill.DrillRecord.Phase;
 import safekit.core.ha.drill.DrillRecovery.Move;
 import safekit.core.ha.drill.DrillView;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.cluster.Cluster;
 import safekit.node.problem.ProblemBoard;
 
@@ -23,20 +24,20 @@ import safekit.node.problem.ProblemBoard;
  * board.
  */
 final class DrillKeeper implements ProblemBoard.Source {
-    private final DrillHandlers.Parts parts;
+    private final DaemonContext context;
     private final DrillStore store;
     private final DrillAgent agent;
     private final Map<Drill.Setup, Restorer> restorers = new HashMap<>();
 
-    DrillKeeper(DrillHandlers.Parts parts, DrillStore store, DrillAgent agent) {
-        this.parts = parts;
+    DrillKeeper(DaemonContext context, DrillStore store, DrillAgent agent) {
+        this.context = context;
         this.store = store;
         this.agent = agent;
     }
 
     @Override
     public List<Problem> find() throws IOException {
-        Cluster cluster = parts.cluster().current();
+        Cluster cluster = context.cluster().current();
         Map<String, DrillRecord> unfinished = store.unfinished();
         restorers.keySet().removeIf(setup -> !unfinished.containsKey(setup.module()));
         var notices = new ArrayList<Problem>();
@@ -51,7 +52,7 @@ final class DrillKeeper implements ProblemBoard.Source {
                                 .fixedBy(
                                         Fix.run("safekit job cancel " + setup.id())
                                                 .when("drill.cancel")));
-            } else if (cluster != null && !parts.supervisor().isClosing()) {
+            } else if (cluster != null && !context.supervisor().isClosing()) {
                 Problem notice =
                         ProblemCode.DRILL_RESTORING
                                 .here()
@@ -82,7 +83,8 @@ final class DrillKeeper implements ProblemBoard.Source {
                         setup,
                         _ ->
                                 new Restorer(
-                                        new DrillNodes(parts.query(), setup.module(), setup.id())));
+                                        new DrillNodes(
+                                                context.client(), setup.module(), setup.id())));
         DrillView peer;
         try {
             peer = restorer.nodes().view(setup.peerOf(self));

@@ -4,10 +4,8 @@ import static safekit.core.diagnostics.problem.Text.phrase;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
@@ -22,10 +20,9 @@ import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.core.protocol.local.Refusal;
 import safekit.node.admin.drill.DrillAgent.Task;
 import safekit.node.admin.link.NodeClient;
-import safekit.node.admin.operation.Json;
 
 /** Sends the requests of one drill to its nodes. Thread-safe. */
-record DrillNodes(NodeClient query, String module, long id) {
+record DrillNodes(NodeClient client, String module, long id) {
     /** The author of a drill's commands in the logs. No account can have this name. */
     static final String AUTHOR = "safekit:drill";
 
@@ -36,7 +33,8 @@ record DrillNodes(NodeClient query, String module, long id) {
     }
 
     DrillView view(String node, String afterLine) throws DrillStopped {
-        return Objects.requireNonNull(ask(node, Task.VIEW, afterLine, timeout()).view());
+        return Objects.requireNonNull(
+                ask(node, Task.VIEW, afterLine, NodeClient.after(TIMEOUT)).view());
     }
 
     void run(String node, Task task, String value) throws DrillStopped {
@@ -44,22 +42,21 @@ record DrillNodes(NodeClient query, String module, long id) {
     }
 
     @Nullable String find(String node, Task task, String value) throws DrillStopped {
-        return ask(node, task, value, timeout()).finding();
+        return ask(node, task, value, NodeClient.after(TIMEOUT)).finding();
     }
 
     /** Gives up when {@code end} completes. */
     DrillReply ask(String node, Task task, String value, CompletableFuture<?> end)
             throws DrillStopped {
-        Arguments<?> arguments =
+        var arguments =
                 DrillOperations.NODE
                         .arguments()
                         .with(DrillOperations.TASK, task.name())
                         .with(DrillOperations.ID, id)
-                        .with(DrillOperations.VALUE, value)
-                        .with(Common.OUTPUT, "json");
+                        .with(DrillOperations.VALUE, value);
         try {
-            return Json.read(DrillReply.class, send(node, arguments, end));
-        } catch (IOException e) {
+            return client.ask(node, arguments, this::request, end);
+        } catch (IOException | CommandFailed e) {
             throw failure(node, e);
         }
     }
@@ -67,28 +64,17 @@ record DrillNodes(NodeClient query, String module, long id) {
     /** Runs a command such as swap, unless the module has left the expected state. */
     void command(String node, Operation<Done> operation, @Nullable String expectedState)
             throws DrillStopped {
-        var _ =
-                send(
-                        node,
-                        operation
-                                .arguments()
-                                .with(Common.EXPECTED_STATE, expectedState)
-                                .with(
-                                        Common.COMMAND_LINE,
-                                        "%s -m %s, for drill %d"
-                                                .formatted(operation.name(), module, id)),
-                        timeout());
-    }
-
-    private String send(String node, Arguments<?> arguments, CompletableFuture<?> end)
-            throws DrillStopped {
-        List<String> words =
-                arguments.with(Common.MODULE, module).with(Common.USER, AUTHOR).words();
+        String line = "%s -m %s, for drill %d".formatted(operation.name(), module, id);
+        var command = operation.arguments().with(Common.EXPECTED_STATE, expectedState);
         try {
-            return query.askUntil(node, Request.of("root", words.toArray(String[]::new)), end);
+            client.askText(node, request(command.with(Common.COMMAND_LINE, line)), TIMEOUT);
         } catch (IOException | CommandFailed e) {
             throw failure(node, e);
         }
+    }
+
+    private Request request(Arguments<?> step) {
+        return NodeClient.request(step.with(Common.MODULE, module).with(Common.USER, AUTHOR));
     }
 
     private DrillStopped failure(String node, Exception cause) {
@@ -100,10 +86,5 @@ record DrillNodes(NodeClient query, String module, long id) {
                                 phrase("drill.refused.older", node),
                                 "safekit upgrade plan"))
                 : DrillStopped.interrupted(phrase("drill.request", node, reason));
-    }
-
-    private static CompletableFuture<Boolean> timeout() {
-        return new CompletableFuture<Boolean>()
-                .completeOnTimeout(true, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

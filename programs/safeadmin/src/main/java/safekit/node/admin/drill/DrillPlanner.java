@@ -27,10 +27,11 @@ import safekit.core.ha.drill.Drill;
 import safekit.core.ha.drill.DrillPlan;
 import safekit.core.ha.drill.DrillRefusals;
 import safekit.core.ha.drill.DrillView;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 
 /** Examines a pair, and plans its drill or refuses it. It changes nothing. */
-record DrillPlanner(DrillHandlers.Parts parts, Call call, DrillNodes nodes, Language language) {
+record DrillPlanner(DaemonContext context, Call call, DrillNodes nodes, Language language) {
     static CommandFailed refusal(Problem problem, Language language) {
         var failed =
                 new CommandFailed(Code.CONFLICT, problem.what(language))
@@ -58,7 +59,7 @@ record DrillPlanner(DrillHandlers.Parts parts, Call call, DrillNodes nodes, Lang
 
     private DrillPlan examine() throws IOException, CommandFailed, DrillStopped {
         String module = call.module();
-        ModuleConfig config = parts.modules().active(module);
+        ModuleConfig config = context.modules().active(module);
         if (config == null || config.mode() != Mode.MIRROR) {
             throw new DrillStopped(DrillRefusals.because(module, phrase("drill.refused.mode")));
         }
@@ -123,7 +124,7 @@ record DrillPlanner(DrillHandlers.Parts parts, Call call, DrillNodes nodes, Lang
             return Optional.empty();
         }
         ClusterStatus cluster =
-                parts.handlers().invoke(MonitoringOperations.STATUS.arguments(), call);
+                context.handlers().invoke(MonitoringOperations.STATUS.arguments(), call);
         return DrillRefusals.ofOtherModules(
                 plan.setup().primary(), OtherModules.besides(call.module(), cluster));
     }
@@ -143,7 +144,7 @@ record DrillPlanner(DrillHandlers.Parts parts, Call call, DrillNodes nodes, Lang
                 nodes.id(),
                 call.module(),
                 call.author(),
-                parts.cluster().required().ownNode(),
+                context.cluster().required().ownNode(),
                 primary,
                 secondary,
                 address,
@@ -184,7 +185,7 @@ record DrillPlanner(DrillHandlers.Parts parts, Call call, DrillNodes nodes, Lang
     }
 
     private <R extends Result> R invoke(Arguments<R> query) throws IOException, CommandFailed {
-        return parts.handlers()
+        return context.handlers()
                 .invoke(
                         query.with(Common.MODULE, call.module())
                                 .with(

@@ -67,7 +67,7 @@ record ArbiterQuestion(InitAnswers answers) {
                     "only a mirror in a cluster of at least three nodes can have an arbiter: omit --arbiter");
         }
         Cluster cluster = answers.clusters().required();
-        var check = new ProtectionCheck(answers.home(), cluster);
+        var check = new ProtectionCheck(answers.client().home(), cluster);
         check.requireSuitable(node, answers.nodes(cluster));
         check.requireSupport(List.of(node));
         check.requireSupport(answers.nodes(cluster));

@@ -29,33 +29,23 @@ import safekit.core.config.module.network.ArbiterText;
 import safekit.core.config.module.replication.ReplicatedDirectory;
 import safekit.core.diagnostics.message.CommandText;
 import safekit.linux.file.DurableFile;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.delivery.ArbiterChange;
 import safekit.node.admin.delivery.ModuleDelivery;
 import safekit.node.admin.install.FreedDirectories;
 import safekit.node.admin.install.Installation;
-import safekit.node.admin.install.Modules;
 import safekit.node.admin.install.Template;
 import safekit.node.admin.link.NodeSession;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.topology.Topology;
 import safekit.node.cluster.Cluster;
-import safekit.node.cluster.ClusterCommands;
-import safekit.node.home.Home;
-import safekit.node.local.Answer;
 
 /**
  * Creates a module from a template and applies it on all its nodes, after creating a cluster if
  * there is none. No module is replaced or started.
- *
- * @param here runs a request on this node
  */
 public record FirstModule(
-        Home home,
-        ClusterCommands clusters,
-        Topology topology,
-        Answer.Handler here,
-        ModuleDelivery delivery,
-        ArbiterChange arbiters) {
+        DaemonContext context, Topology topology, ModuleDelivery delivery, ArbiterChange arbiters) {
     /** Reads the template and the answers of a call. */
     public InitAnswers answers(Call call) throws IOException, CommandFailed {
         var given = new LinkedHashMap<String, String>();
@@ -66,14 +56,10 @@ public record FirstModule(
             }
         }
         Map<String, String> all = TemplateValues.withSettings(given, settings(call));
-        Template template = new Installation(home, new Modules(home)).template(template(call));
-        return new InitAnswers(
-                home,
-                clusters,
-                here,
-                call.caller().user(),
-                all,
-                TemplateQuestions.discover(home, template, all));
+        Template template =
+                new Installation(context.home(), context.modules()).template(template(call));
+        var questions = TemplateQuestions.discover(context.home(), template, all);
+        return new InitAnswers(context.client(), call.caller().user(), all, questions);
     }
 
     private static List<String> settings(Call call) throws CommandFailed {
@@ -113,7 +99,7 @@ public record FirstModule(
             new ArbiterQuestion(answers).check();
             topology.join(answers.address("node").toString(), answers.text("code"), "", call);
         }
-        Cluster cluster = clusters.required();
+        Cluster cluster = context.cluster().required();
         try {
             for (String key : answers.keys()) {
                 answers.check(key);
@@ -124,7 +110,7 @@ public record FirstModule(
         String module = answers.text("module");
         List<String> nodes = answers.nodes(cluster);
         requireLocalSource(answers, cluster, call);
-        try (NodeSession own = NodeSession.here(here, call.caller().user())) {
+        try (NodeSession own = context.client().local(call.caller().user())) {
             install(own, answers, cluster, call);
             // The module exists now, so what the health check finds does not fail the command.
             var healthcheck =
@@ -181,11 +167,10 @@ public record FirstModule(
                 xml = ArbiterText.with(xml, arbiter, Arbiter.DEFAULT_TIMEOUT);
                 arbiters.prepare(arbiter, module, nodes, call);
             }
-            DurableFile.write(home.module(module).userconfig(), xml);
+            DurableFile.write(context.home().module(module).userconfig(), xml);
             createDirectories(nodes, cluster, directories(answers, xml), call);
-            var _ =
-                    delivery.deliverNew(
-                            nodes, module, call, () -> answers.template().create(module, call));
+            delivery.deliverToAll(
+                    nodes, module, call, () -> answers.template().create(module, call));
         } catch (IOException | CommandFailed failed) {
             call.warn("The module %s is removed again, because:".formatted(module));
             var uninstall = ModuleOperations.UNINSTALL.arguments().with(Common.MODULE, module);
@@ -211,7 +196,7 @@ public record FirstModule(
     private void createDirectories(
             List<String> nodes, Cluster cluster, List<String> directories, Call call)
             throws IOException, CommandFailed {
-        var sessions = new NodeSession.Opener(home, cluster, here, call.caller().user());
+        var sessions = context.client().sessions(cluster, call.caller().user());
         for (String node : nodes) {
             try (NodeSession session = sessions.open(node)) {
                 for (String directory : directories) {
@@ -262,7 +247,7 @@ public record FirstModule(
             throws IOException, CommandFailed {
         String all = String.join(",", nodes);
         var lines = new ArrayList<String>();
-        List<Path> directories = FreedDirectories.of(new Modules(home).active(module));
+        List<Path> directories = FreedDirectories.of(context.modules().active(module));
         if (!directories.isEmpty()) {
             lines.add(
                     "Check your backup jobs: on the primary, each replicated directory becomes a mount point.");
@@ -274,7 +259,7 @@ public record FirstModule(
         }
         lines.add(
                 "To change it: edit %s, then run safekit -H %s -E %s"
-                        .formatted(home.module(module).userconfig(), all, module));
+                        .formatted(context.home().module(module).userconfig(), all, module));
         if (!answers.mirror()) {
             lines.add("Start it:");
             lines.add("    safekit -H \"%s\" start -m %s".formatted(all, module));

@@ -25,29 +25,21 @@ import safekit.core.config.module.replication.Image;
 import safekit.core.config.module.replication.Rfs;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.node.admin.link.InvitedNode;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.link.NodeNames;
 import safekit.node.admin.link.NodeSession;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.OwnNode;
-import safekit.node.home.Home;
-import safekit.node.local.Answer;
 
 /**
  * The answers that {@code init} has got so far. Each is checked on all nodes of the new module,
  * also on a server that only waits to join the cluster.
  *
- * @param here runs a command on this node
  * @param given the answers as they were typed, by the names of their options
  */
 public record InitAnswers(
-        Home home,
-        ClusterCommands clusters,
-        Answer.Handler here,
-        String user,
-        Map<String, String> given,
-        TemplateQuestions template) {
-
+        NodeClient client, String user, Map<String, String> given, TemplateQuestions template) {
     /** The questions that determine on which nodes the later answers are checked. */
     private static final Set<String> SELECT_NODES = Set.of("node", "code", "peer");
 
@@ -79,6 +71,10 @@ public record InitAnswers(
         }
     }
 
+    ClusterCommands clusters() {
+        return client.clusters();
+    }
+
     String text(String key) {
         return given.getOrDefault(key, "");
     }
@@ -104,8 +100,8 @@ public record InitAnswers(
         }
         questions.add(Question.required("module", "Name of the new module", "app"));
         if (mirror()
-                && clusters.current() != null
-                && clusters.required().config().nodes().size() > 2) {
+                && clusters().current() != null
+                && clusters().required().config().nodes().size() > 2) {
             questions.add(Question.required("peer", "The other node of the mirror", ""));
             questions.add(new ArbiterQuestion(this).question());
         }
@@ -177,7 +173,7 @@ public record InitAnswers(
 
     /** Whether {@code init} has to make a cluster first. */
     boolean needsCluster() {
-        return clusters.current() == null && !clusters.isEdited();
+        return clusters().current() == null && !clusters().isEdited();
     }
 
     List<String> directories() {
@@ -265,19 +261,17 @@ public record InitAnswers(
     /** The node that the answer {@code source} names. */
     String source(List<String> nodes) throws CommandFailed {
         String typed = text("source").strip();
-        return nodes.contains(typed)
-                ? typed
-                : nodes.stream()
-                        .filter(typed::equalsIgnoreCase)
-                        .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        new CommandFailed(
-                                                Code.INVALID_ARGUMENT,
-                                                "the source is %s, not '%s'"
-                                                        .formatted(
-                                                                String.join(" or ", nodes),
-                                                                typed)));
+        if (nodes.contains(typed)) {
+            return typed;
+        }
+        for (String node : nodes) {
+            if (node.equalsIgnoreCase(typed)) {
+                return node;
+            }
+        }
+        throw new CommandFailed(
+                Code.INVALID_ARGUMENT,
+                "the source is %s, not '%s'".formatted(String.join(" or ", nodes), typed));
     }
 
     /** Checks one answer. Nothing is changed on any node. */
@@ -330,7 +324,7 @@ public record InitAnswers(
     }
 
     private void checkPeer() throws CommandFailed {
-        Cluster cluster = clusters.required();
+        Cluster cluster = clusters().required();
         if (nodes(cluster).size() != 2) {
             var others = new ArrayList<>(cluster.config().nodes());
             others.remove(cluster.ownNode());
@@ -346,7 +340,7 @@ public record InitAnswers(
                 String _ = source(List.of(OwnNode.shortName(), other.hostName()));
             }
         } else {
-            String _ = source(nodes(clusters.required()));
+            String _ = source(nodes(clusters().required()));
         }
     }
 
@@ -372,20 +366,15 @@ public record InitAnswers(
     private void checkOnAllNodes(Parameter<String> parameter, String value)
             throws IOException, CommandFailed, Wrong {
         Arguments<Done> check = InitOperations.CHECK_HERE.arguments().with(parameter, value);
-        try (NodeSession session = NodeSession.here(here, user)) {
-            String _ =
-                    session.call(
-                            request(
-                                    check.with(
-                                            InitOperations.MAY_BE_MISSING, template.isDeclared())));
-        }
+        Request local = request(check.with(InitOperations.MAY_BE_MISSING, template.isDeclared()));
+        client.local(user).call(local);
         Request elsewhere = request(check.with(InitOperations.MAY_BE_MISSING, true));
         if (needsCluster()) {
             checkOnInvited(elsewhere);
             return;
         }
-        Cluster cluster = clusters.required();
-        var sessions = new NodeSession.Opener(home, cluster, here, user);
+        Cluster cluster = clusters().required();
+        var sessions = client.sessions(cluster, user);
         for (String node : nodes(cluster)) {
             if (!sessions.isHere(node)) {
                 try (NodeSession session = sessions.open(node)) {

@@ -34,8 +34,7 @@ final class SourceQuestion {
         this.reporter = reporter;
         Cluster cluster = answers.clusters().required();
         nodes = answers.nodes(cluster);
-        var sessions =
-                new NodeSession.Opener(answers.home(), cluster, answers.here(), answers.user());
+        var sessions = answers.client().sessions(cluster, answers.user());
         var data = new LinkedHashMap<String, DataSummary>();
         for (String node : nodes) {
             data.put(node, summary(sessions, node));
@@ -46,8 +45,8 @@ final class SourceQuestion {
     private DataSummary summary(NodeSession.Opener sessions, String node) {
         var count =
                 InitOperations.COUNT_DATA.arguments().with(Common.MODULE, answers.text("module"));
-        try (NodeSession session = sessions.open(node)) {
-            String line = session.call(answers.request(count)).strip();
+        try {
+            String line = sessions.call(node, answers.request(count)).strip();
             DataSummary summary = DataSummary.parse(line);
             if (summary == null) {
                 throw new IOException("unexpected answer: " + line);

@@ -24,7 +24,7 @@ import safekit.node.local.MessageChannel;
 import safekit.node.socket.HostNames;
 
 /** Reaches the daemons of the other nodes of a cluster. Immutable. */
-final class NodeConnector {
+public final class NodeConnector {
     /** How long the daemon at one address may take to accept a connection. */
     static final Duration TO_CONNECT = Duration.ofSeconds(4);
 
@@ -33,11 +33,8 @@ final class NodeConnector {
     private final ClusterKey key;
     private final @Nullable ClusterKey formerKey;
 
-    /**
-     * Prepares to reach the nodes with the cluster's key. Fails when the cluster has no key: then
-     * nobody could know who gives an order.
-     */
-    NodeConnector(Home home, Cluster cluster) throws CommandFailed {
+    /** Fails if the cluster has no key, because requests could not be authenticated. */
+    public NodeConnector(Home home, Cluster cluster) throws CommandFailed {
         this.home = home;
         byte[] bytes = cluster.key().bytes();
         if (bytes == null) {
@@ -65,7 +62,7 @@ final class NodeConnector {
      * Connects to a node on the first lan on which it answers. The lan for commands comes first.
      * The sentence of a failure names each address and what went wrong there.
      */
-    MessageChannel connect(String node) throws CommandFailed {
+    public MessageChannel connect(String node) throws CommandFailed {
         return connect(node, TO_CONNECT, LinkConnection.PATIENCE);
     }
 
@@ -94,7 +91,9 @@ final class NodeConnector {
             } catch (IOException e) {
                 failures.add("%s, TCP port %d: %s".formatted(host, config.port(), e.getMessage()));
             } catch (Refused e) {
-                throw new CommandFailed(Code.FORBIDDEN, refused(node, e));
+                String zip = home.cluster().resolve("cluster.zip").toString();
+                throw new CommandFailed(
+                        Code.FORBIDDEN, Mismatch.ofRemoteCommand(node, e.refusal(), zip));
             }
         }
         throw new CommandFailed(
@@ -120,10 +119,5 @@ final class NodeConnector {
             }
             throw refused;
         }
-    }
-
-    private String refused(String node, Refused why) {
-        return Mismatch.ofRemoteCommand(
-                node, why.refusal(), home.cluster().resolve("cluster.zip").toString());
     }
 }

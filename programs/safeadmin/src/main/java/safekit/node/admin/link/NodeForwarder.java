@@ -19,13 +19,10 @@ import safekit.node.admin.install.Modules;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Forwarder;
 import safekit.node.cluster.Cluster;
-import safekit.node.cluster.ClusterCommands;
-import safekit.node.home.Home;
 import safekit.node.local.Answer;
 
 /** Forwards a call to the nodes that its {@code -H} option names. */
-public record NodeForwarder(Home home, ClusterCommands clusters, Answer.Handler here)
-        implements Forwarder {
+public record NodeForwarder(NodeClient client) implements Forwarder {
     /** Released versions print a banner before each node's JSON for these. */
     private static final Set<String> JSON_WITH_BANNERS = Set.of("status", "healthcheck");
 
@@ -44,7 +41,7 @@ public record NodeForwarder(Home home, ClusterCommands clusters, Answer.Handler 
 
     @Override
     public int forward(Call call, Answer answer) throws IOException, CommandFailed {
-        Cluster cluster = clusters.required();
+        Cluster cluster = client.clusters().required();
         List<String> nodes = nodes(call, cluster);
         String name = call.operation().name();
         boolean stream = call.operation().kind() == Operation.Kind.STREAM;
@@ -69,7 +66,7 @@ public record NodeForwarder(Home home, ClusterCommands clusters, Answer.Handler 
                         .with(
                                 Common.TERMINAL,
                                 call.has(Common.TERMINAL) && nodes.size() == 1 && !json);
-        var sessions = new NodeSession.Opener(home, cluster, here, call.caller().user());
+        var sessions = client.sessions(cluster, call.caller().user());
         if (call.caller().origin() == Caller.Origin.WEB && wantsPlainAnswer(call.arguments())) {
             return new SingleNode(sessions, nodes.getFirst(), answer)
                     .run(forwarded, call.request(forwarded));
@@ -87,7 +84,7 @@ public record NodeForwarder(Home home, ClusterCommands clusters, Answer.Handler 
         String named = call.get(Common.NODES);
         var nodes = new ArrayList<>(NodeNames.parse(named, cluster.config()));
         String module = call.arguments().moduleName();
-        var modules = new Modules(home);
+        var modules = new Modules(client.home());
         if (named.strip().equals("*") && modules.configured().contains(module)) {
             ModuleConfig config = modules.readable(module);
             Heart heart = config == null ? null : config.heart();

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
@@ -32,11 +33,26 @@ public interface NodeSession extends AutoCloseable {
     @Override
     void close() throws IOException;
 
-    /**
-     * Opens a session that runs commands on this node.
-     *
-     * @param handler runs them
-     */
+    /** Closes the session from another thread, which ends a request in progress. */
+    default void abort() {
+        try {
+            close();
+        } catch (IOException e) {
+            System.getLogger(NodeSession.class.getName())
+                    .log(
+                            System.Logger.Level.DEBUG,
+                            "closing a connection failed: {0}",
+                            e.getMessage());
+        }
+    }
+
+    /** Returns this session, which is aborted when {@code end} completes. */
+    default NodeSession abortOn(CompletableFuture<?> end) {
+        var _ = end.thenRun(this::abort);
+        return this;
+    }
+
+    /** Opens a session that passes its requests to a handler in this process. */
     static NodeSession here(Answer.Handler handler, String user) {
         return new Here(handler, user);
     }
@@ -115,17 +131,16 @@ public interface NodeSession extends AutoCloseable {
             return others.addresses(node).equals(other.others.addresses(itsNode));
         }
 
-        /** The user, as the logs of other nodes name it. */
-        public String author() {
-            return user + "@" + cluster.ownNode();
-        }
-
-        /**
-         * Opens a session with the node. Fails with a sentence that names the node when it does not
-         * answer.
-         */
+        /** If the node does not answer, the failure names it. */
         public NodeSession open(String node) throws CommandFailed {
             return isHere(node) ? here(here, user) : new There(others.connect(node), this);
+        }
+
+        /** Runs a single request on the node, as {@link NodeSession#call} does. */
+        public String call(String node, Request request) throws IOException, CommandFailed {
+            try (NodeSession session = open(node)) {
+                return session.call(request);
+            }
         }
 
         /** Like {@link #open}, with a limit for connecting. */
@@ -195,7 +210,7 @@ public interface NodeSession extends AutoCloseable {
         public int ask(Request request, Consumer<Output> sink) throws IOException {
             var arguments = new ArrayList<>(request.arguments());
             if (arguments.stream().noneMatch(each -> each.startsWith("user="))) {
-                arguments.add("user=" + opener.author());
+                arguments.add("user=" + opener.user + "@" + opener.ownNode());
             }
             return connection.ask(
                     new Request(opener.user, request.directory(), request.environment(), arguments),

@@ -11,7 +11,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
@@ -24,6 +23,8 @@ import safekit.core.protocol.local.LocalMessage;
 import safekit.core.protocol.local.LocalMessage.Exit;
 import safekit.core.protocol.local.LocalMessage.Output;
 import safekit.core.protocol.local.LocalMessage.Request;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Threads;
 import safekit.node.admin.operation.Json;
 import safekit.node.local.Answer;
 import safekit.node.local.CommandGuard;
@@ -33,9 +34,7 @@ import safekit.node.local.LinkConnection;
  * Runs one command on several nodes of the cluster at the same time, and shows their answers one
  * after the other, in the order in which the nodes were given.
  */
-final class SeveralNodes {
-    private static final System.Logger LOG = System.getLogger(SeveralNodes.class.getName());
-
+record SeveralNodes(NodeSession.Opener sessions) {
     /** The exit code for a node that does not answer, as when safeadmin does not run here. */
     static final int NOT_REACHED = 3;
 
@@ -44,12 +43,6 @@ final class SeveralNodes {
 
     /** The heap that a queued message takes apart from its content. */
     private static final int MESSAGE_OVERHEAD = 64;
-
-    private final NodeSession.Opener sessions;
-
-    SeveralNodes(NodeSession.Opener sessions) {
-        this.sessions = sessions;
-    }
 
     /** How the answers of the nodes are combined. */
     enum Format {
@@ -61,33 +54,31 @@ final class SeveralNodes {
         UNCHANGED
     }
 
-    /**
-     * Runs the request on these nodes.
-     *
-     * @return the highest of their exit codes
-     */
+    /** Returns the highest exit code of these nodes. */
     int run(List<String> nodes, Request request, Format format, Answer answer) throws IOException {
         int capacity = MAX_QUEUED_BYTES / nodes.size();
         List<Part> parts = nodes.stream().map(node -> new Part(node, request, capacity)).toList();
         parts.forEach(Part::begin);
         try {
-            if (format == Format.JSON) {
-                return writeJson(parts, answer);
-            }
-            int worst = 0;
-            for (Part part : parts) {
-                if (format == Format.BANNERS) {
-                    answer.line(CommandText.server(part.node));
-                }
-                worst = Math.max(worst, part.await(answer::pass, answer));
-            }
-            return worst;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
+            return Interrupts.orFail("the nodes", () -> write(parts, format, answer));
         } finally {
             parts.forEach(Part::abandon);
         }
+    }
+
+    private static int write(List<Part> parts, Format format, Answer answer)
+            throws InterruptedException {
+        if (format == Format.JSON) {
+            return writeJson(parts, answer);
+        }
+        int worst = 0;
+        for (Part part : parts) {
+            if (format == Format.BANNERS) {
+                answer.line(CommandText.server(part.node));
+            }
+            worst = Math.max(worst, part.await(answer::pass, answer));
+        }
+        return worst;
     }
 
     private static int writeJson(List<Part> parts, Answer answer) throws InterruptedException {
@@ -112,15 +103,15 @@ final class SeveralNodes {
         return worst;
     }
 
-    /** The command on one node. What it says waits here until it is shown. */
+    /** The command on one node. Its output is queued until it is shown. */
     private final class Part {
         private final String node;
         private final Request request;
-        private final BlockingQueue<LocalMessage> said = new LinkedBlockingQueue<>();
+        private final BlockingQueue<LocalMessage> queue = new LinkedBlockingQueue<>();
         private final int capacity;
         private final Semaphore room;
         private volatile boolean abandoned;
-        private final AtomicReference<@Nullable NodeSession> open = new AtomicReference<>();
+        private volatile @Nullable NodeSession open;
 
         /** Why the node has not answered. */
         private volatile @Nullable Problem problem;
@@ -133,15 +124,12 @@ final class SeveralNodes {
         }
 
         void begin() {
-            Thread.ofPlatform()
-                    .name("command on " + node)
-                    .daemon()
-                    .start(() -> said.add(new Exit(code())));
+            Threads.start("command on " + node, () -> queue.add(new Exit(code())));
         }
 
         private int code() {
             try (NodeSession session = sessions.open(node)) {
-                open.set(session);
+                open = session;
                 return session.ask(
                         sessions.isHere(node)
                                 ? request
@@ -170,16 +158,15 @@ final class SeveralNodes {
         }
 
         private void enqueue(Output output) {
-            try {
-                while (!abandoned) {
-                    if (room.tryAcquire(cost(output), 1, TimeUnit.SECONDS)) {
-                        said.add(output);
-                        return;
-                    }
-                }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+            Interrupts.run(
+                    () -> {
+                        while (!abandoned) {
+                            if (room.tryAcquire(cost(output), 1, TimeUnit.SECONDS)) {
+                                queue.add(output);
+                                return;
+                            }
+                        }
+                    });
         }
 
         private int cost(Output output) {
@@ -209,7 +196,7 @@ final class SeveralNodes {
         /** Passes the output on as it comes, and returns the exit code. */
         int await(Consumer<Output> sink, Answer answer) throws InterruptedException {
             while (true) {
-                switch (said.poll(1, TimeUnit.SECONDS)) {
+                switch (queue.poll(1, TimeUnit.SECONDS)) {
                     case null -> {}
                     case Output output -> {
                         sink.accept(output);
@@ -229,13 +216,9 @@ final class SeveralNodes {
         /** Tells the node that nobody waits any more. */
         void abandon() {
             abandoned = true;
-            NodeSession session = open.get();
+            NodeSession session = open;
             if (session != null) {
-                try {
-                    session.close();
-                } catch (IOException e) {
-                    LOG.log(System.Logger.Level.DEBUG, "closing: {0}", e.getMessage());
-                }
+                session.abort();
             }
         }
     }

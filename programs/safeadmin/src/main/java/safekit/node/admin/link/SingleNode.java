@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
@@ -15,13 +14,14 @@ import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.JobOperations;
 import safekit.core.protocol.local.LocalMessage.Output;
 import safekit.core.protocol.local.LocalMessage.Request;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Threads;
 import safekit.node.admin.operation.Workload;
 import safekit.node.local.Answer;
 import safekit.node.local.LinkConnection;
 
 /** Runs one web request on one node, with a timeout, and passes on that node's JSON unchanged. */
 final class SingleNode {
-    private static final System.Logger LOG = System.getLogger(SingleNode.class.getName());
     private static final Duration QUICK = Duration.ofSeconds(2);
     private static final Duration SLOW = Duration.ofSeconds(60);
     private static final long POLL_MILLIS = 100;
@@ -67,36 +67,31 @@ final class SingleNode {
         }
     }
 
-    /** Null if only a dead connection ends the wait. */
-    private static @Nullable Duration timeout(Arguments<?> arguments) {
+    /** Unlimited if only a dead connection ends the wait. */
+    private static Duration timeout(Arguments<?> arguments) {
         Operation<?> operation = arguments.operation();
         return switch (Workload.of(operation)) {
             case QUICK -> QUICK;
             case SLOW -> SLOW;
-            case STREAM -> null;
+            case STREAM -> Deadline.UNLIMITED;
             case ACTION ->
                     operation.isJob() && arguments.has(Common.DETACH)
                             ? LinkConnection.PATIENCE
-                            : null;
+                            : Deadline.UNLIMITED;
             case WAITING -> {
                 String key = ControlOperations.TIMEOUT.key();
                 boolean limited =
                         operation.parameters().stream().anyMatch(p -> p.key().equals(key));
                 int seconds = limited ? arguments.get(ControlOperations.TIMEOUT) : 0;
-                yield seconds == 0 ? null : QUICK.plusSeconds(seconds + 1L);
+                yield seconds == 0 ? Deadline.UNLIMITED : QUICK.plusSeconds(seconds + 1L);
             }
         };
     }
 
-    private int ask(
-            NodeSession session, Request request, @Nullable Duration timeout, Consumer<Output> sink)
+    private int ask(NodeSession session, Request request, Duration timeout, Consumer<Output> sink)
             throws IOException {
         var done = new CountDownLatch(1);
-        long limit = timeout == null ? Long.MAX_VALUE : timeout.toNanos();
-        Thread.ofPlatform()
-                .daemon()
-                .name("timeout of " + node)
-                .start(() -> watch(session, limit, done));
+        Threads.start("timeout of " + node, () -> watch(session, Deadline.after(timeout), done));
         try {
             return session.ask(request, sink);
         } finally {
@@ -105,20 +100,14 @@ final class SingleNode {
     }
 
     /** Closes the session when the time is up or the caller has gone. */
-    private void watch(NodeSession session, long limitNanos, CountDownLatch done) {
-        long begun = System.nanoTime();
-        try {
-            while (!done.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
-                timedOut = System.nanoTime() - begun >= limitNanos;
-                if (timedOut || answer.isAbandoned()) {
-                    session.close();
-                    return;
-                }
+    private void watch(NodeSession session, Deadline deadline, CountDownLatch done)
+            throws InterruptedException {
+        while (!done.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+            timedOut = deadline.hasPassed();
+            if (timedOut || answer.isAbandoned()) {
+                session.abort();
+                return;
             }
-        } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "closing a connection failed: {0}", e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
@@ -56,6 +57,7 @@ final class Collector implements AutoCloseable {
     private final Home home;
     private final SenderService service;
     private final Notifications.StatusSource status;
+    private final Supplier<@Nullable String> console;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final long started = System.nanoTime();
     private final Map<String, Change> changes = new HashMap<>();
@@ -75,7 +77,12 @@ final class Collector implements AutoCloseable {
 
     private record Change(String stamp, long nanos) {}
 
-    Collector(Home home, SenderService service, Notifications.StatusSource status) {
+    Collector(
+            Home home,
+            SenderService service,
+            Notifications.StatusSource status,
+            Supplier<@Nullable String> console) {
+        this.console = console;
         this.home = home;
         this.service = service;
         this.status = status;
@@ -233,7 +240,7 @@ final class Collector implements AutoCloseable {
             String json =
                     Json.write(
                             new Spool.Problems(
-                                    System.currentTimeMillis(), problems, status.console()));
+                                    System.currentTimeMillis(), problems, console.get()));
             SpaceReserve.write(draft, () -> Files.writeString(draft, json));
             Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));
             Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);

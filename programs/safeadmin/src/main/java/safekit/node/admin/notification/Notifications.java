@@ -4,56 +4,55 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.core.diagnostics.notification.DeliveryProblems;
 import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.status.Verdict;
-import safekit.node.admin.link.NodeClient;
-import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.web.account.SharedEntries;
-import safekit.node.cluster.ClusterCommands;
 import safekit.node.home.Home;
 import safekit.node.problem.ProblemBoard;
 
 /** Connects the parts of the notifications. No thread runs before they are first enabled. */
 public final class Notifications implements AutoCloseable {
     private final Home home;
-    private final ClusterCommands cluster;
-    private final SharedEntries entries;
     private final ClusterTargets targets;
     private final SenderService service;
+    private final StatusSource status;
+    private final Supplier<@Nullable String> console;
 
     // Guarded by this.
-    private @Nullable StatusSource status;
     private @Nullable Collector collector;
 
     /** Gives the status of the cluster without asking anyone. */
     public interface StatusSource {
         Verdict current() throws IOException, CommandFailed;
-
-        /** The URL of this node's web console; null if it is not set up. */
-        @Nullable String console();
     }
 
-    public Notifications(Home home, ClusterCommands cluster, SharedEntries entries) {
-        this.home = home;
-        this.cluster = cluster;
-        this.entries = entries;
+    /**
+     * Registers the handlers.
+     *
+     * @param console the URL of this node's web console; null while it is not set up
+     */
+    public Notifications(
+            DaemonContext context,
+            SharedEntries entries,
+            StatusSource status,
+            Supplier<@Nullable String> console) {
+        this.status = status;
+        this.console = console;
+        home = context.home();
         targets = new ClusterTargets(home, entries);
-        service = new SenderService(home, cluster, targets);
-    }
-
-    public synchronized void register(Handlers handlers, NodeClient query, StatusSource source) {
-        status = source;
-        var nodes = new AllNodes(cluster, query, service);
-        new TargetHandlers(home, targets, service, nodes).register(handlers);
-        new SenderHandlers(home, service, nodes).register(handlers);
+        service = new SenderService(home, context.cluster(), targets);
+        var senders = new SenderHandlers(home, service, context.client());
+        senders.register(context.handlers());
+        new TargetHandlers(home, targets, service, senders).register(context.handlers());
     }
 
     public void start(ProblemBoard board) {
-        entries.addListener(() -> startIfEnabled(board));
+        targets.entries().addListener(() -> startIfEnabled(board));
         startIfEnabled(board);
     }
 
@@ -61,7 +60,7 @@ public final class Notifications implements AutoCloseable {
         if (collector != null) {
             board.refreshSoon();
         } else if (targets.seemsEnabled() || Files.exists(service.enabledFile())) {
-            var started = new Collector(home, service, Objects.requireNonNull(status));
+            var started = new Collector(home, service, status, console);
             collector = started;
             started.start();
             board.addSource("its notifications", () -> problems(started));

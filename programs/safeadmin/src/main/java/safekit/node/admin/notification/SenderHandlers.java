@@ -2,25 +2,33 @@ package safekit.node.admin.notification;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.NotificationOperations;
 import safekit.api.notification.NotificationStatus;
+import safekit.api.notification.NotificationStatus.Sender;
 import safekit.api.notification.TargetInfo;
 import safekit.api.notification.TestReport;
 import safekit.api.notification.TestReport.Attempt;
 import safekit.core.diagnostics.notification.InvalidTarget;
 import safekit.core.diagnostics.notification.Spool;
 import safekit.core.diagnostics.notification.Target;
+import safekit.core.protocol.local.Refusal;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
+import safekit.node.cluster.Cluster;
 import safekit.node.home.Home;
 
 /** Reports and tests the deliveries, and implements the tools of SafeKit 8. */
-record SenderHandlers(Home home, SenderService service, AllNodes nodes) {
+record SenderHandlers(Home home, SenderService service, NodeClient client) {
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(20);
 
     void register(Handlers handlers) {
         handlers.add(NotificationOperations.STATUS, _ -> status());
@@ -33,7 +41,7 @@ record SenderHandlers(Home home, SenderService service, AllNodes nodes) {
 
     /** A target that is the same on several nodes is listed once. */
     private NotificationStatus status() throws IOException {
-        List<NotificationStatus> all = nodes.statuses();
+        List<NotificationStatus> all = statuses();
         var senders = new ArrayList<NotificationStatus.Sender>();
         var health = new LinkedHashMap<TargetInfo, List<TargetInfo.Health>>();
         for (NotificationStatus node : all) {
@@ -48,18 +56,51 @@ record SenderHandlers(Home home, SenderService service, AllNodes nodes) {
         return new NotificationStatus(all.getFirst().enabled(), senders, targets);
     }
 
+    /** Has each node apply the shared settings, and returns their reports, this node's first. */
+    List<NotificationStatus> statuses() throws IOException {
+        Supplier<List<NotificationStatus>> others =
+                client.askAll(
+                        otherNodes(),
+                        NotificationOperations.NODE_STATUS.arguments(),
+                        NodeClient::request,
+                        STATUS_TIMEOUT,
+                        SenderHandlers::unknown);
+        return Stream.concat(Stream.of(service.status()), others.get().stream()).toList();
+    }
+
+    private List<String> otherNodes() {
+        Cluster cluster = client.clusters().current();
+        return cluster == null
+                ? List.of()
+                : cluster.config().nodes().stream()
+                        .filter(node -> !node.equals(cluster.ownNode()))
+                        .toList();
+    }
+
+    private static NotificationStatus unknown(String node, Exception failure) {
+        var sender = new Sender(node, NotificationStatus.State.UNKNOWN, why(failure));
+        return new NotificationStatus(false, List.of(sender), List.of());
+    }
+
+    private static String why(Exception failure) {
+        String reason = String.valueOf(failure.getMessage());
+        return Refusal.UNKNOWN_OPERATION.isIn(reason)
+                ? "its version of SafeKit has no notifications"
+                : reason;
+    }
+
     private TestReport test(Call call) throws IOException, CommandFailed {
         String name = call.text(NotificationOperations.ANY_NAME);
-        List<TestReport.OfNode> all =
-                nodes.ask(
-                        NotificationOperations.NODE_TEST
-                                .arguments()
-                                .with(NotificationOperations.ANY_NAME, name),
+        var question = NotificationOperations.NODE_TEST.arguments();
+        Supplier<List<TestReport.OfNode>> others =
+                client.askAll(
+                        otherNodes(),
+                        question.with(NotificationOperations.ANY_NAME, name),
+                        NodeClient::request,
                         Tools.TIMEOUT.plusSeconds(10),
-                        () -> testHere(call),
-                        (node, reason) ->
-                                new TestReport.OfNode(List.of(new Attempt(node, "", reason))));
-        List<Attempt> attempts = all.stream().flatMap(each -> each.attempts().stream()).toList();
+                        (node, e) -> new TestReport.OfNode(List.of(new Attempt(node, "", why(e)))));
+        var attempts = new ArrayList<>(testHere(call).attempts());
+        others.get().forEach(each -> attempts.addAll(each.attempts()));
         if (attempts.stream().allMatch(each -> each.target().isEmpty())) {
             throw name.isEmpty()
                     ? new CommandFailed(Code.NOT_FOUND, "there is no notification target")

@@ -19,8 +19,8 @@ import safekit.node.admin.operation.Handlers;
 import safekit.node.home.Home;
 
 /** Changes the targets and the switch on all nodes. */
-record TargetHandlers(Home home, ClusterTargets targets, SenderService service, AllNodes nodes) {
-
+record TargetHandlers(
+        Home home, ClusterTargets targets, SenderService service, SenderHandlers senders) {
     void register(Handlers handlers) {
         handlers.addChange(NotificationOperations.SET_MAIL, call -> set(call, "mail"));
         handlers.addChange(NotificationOperations.SET_WEBHOOK, call -> set(call, "webhook"));
@@ -129,7 +129,7 @@ record TargetHandlers(Home home, ClusterTargets targets, SenderService service, 
     /** Returns when all reachable nodes have applied the change, and warns about the others. */
     private List<NotificationStatus> distribute(Call call) throws IOException {
         Map<String, String> unreached = targets.entries().exchangeWithAll();
-        List<NotificationStatus> all = nodes.statuses();
+        List<NotificationStatus> all = senders.statuses();
         for (NotificationStatus status : all) {
             NotificationStatus.Sender node = status.nodes().getFirst();
             String error = node.error() == null ? unreached.get(node.node()) : node.error();

@@ -19,8 +19,8 @@ import safekit.api.monitoring.HealthFacts;
 import safekit.core.diagnostics.health.Fact;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.core.protocol.local.Refusal;
+import safekit.node.admin.link.NodeConnector;
 import safekit.node.admin.link.NodeNames;
-import safekit.node.admin.link.NodeClient;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterFiles;
@@ -78,7 +78,7 @@ record Nodes(Home home, String own, @Nullable Cluster cluster) {
         if (cluster == null) {
             throw new CommandFailed(Code.CONFLICT, "the cluster is not configured");
         }
-        return NodeClient.connect(home, cluster, node);
+        return new NodeConnector(home, cluster).connect(node);
     }
 
     static Reply ask(MessageChannel channel, List<String> words) throws IOException {

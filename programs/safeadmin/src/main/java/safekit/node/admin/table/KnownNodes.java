@@ -14,32 +14,20 @@ import safekit.core.config.compare.SharedSettings;
 import safekit.core.ha.farm.MemberTable;
 import safekit.node.cluster.ClusterCommands;
 import safekit.node.cluster.ClusterMembers;
-import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.setup.KeptPair;
 
 /**
- * Collects from this node and from all that are heard the table of their modules, and finds where
- * the nodes differ.
+ * The module tables of this node and of all reachable ones, and where they differ.
+ *
+ * @param modules the directory of the installed modules, for messages
  */
-public final class KnownNodes {
-    private final ClusterCommands cluster;
-    private final ClusterMembers members;
-    private final Own own;
-    private final Path modules;
-
+public record KnownNodes(Path modules, ClusterCommands cluster, ClusterMembers members, Own own) {
     /** Gives the table of this node. */
     @FunctionalInterface
     public interface Own {
         /** The table; it lists no modules when none is configured. */
         MemberTable table() throws IOException, CommandFailed;
-    }
-
-    public KnownNodes(Home home, ClusterCommands cluster, ClusterMembers members, Own own) {
-        this.cluster = cluster;
-        this.members = members;
-        this.own = own;
-        modules = home.safe().resolve("modules");
     }
 
     /**

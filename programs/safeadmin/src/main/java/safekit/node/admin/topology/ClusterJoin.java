@@ -2,67 +2,46 @@ package safekit.node.admin.topology;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.service.Mode;
 import safekit.core.protocol.bytes.Mismatch;
+import safekit.linux.concurrent.Poll;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.link.InvitedNode;
-import safekit.node.admin.link.NodeSession;
 import safekit.node.admin.operation.Call;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
-import safekit.node.cluster.ClusterMembers;
 import safekit.node.cluster.OwnNode;
-import safekit.node.home.Home;
-import safekit.node.local.Answer;
+import safekit.node.setup.KeptPair;
 
 /**
  * Does {@code cluster join}: brings a node that waits for it into the cluster of this one, or makes
  * a first cluster of the two.
+ *
+ * @param now the cluster of this node; null when it has none
  */
-final class ClusterJoin {
+record ClusterJoin(DaemonContext context, Call call, @Nullable Cluster now) {
     private static final Duration TO_HEAR = Duration.ofSeconds(60);
 
     /** Long enough that a duplicated datagram is not mistaken for the cause. */
     private static final Duration TO_HEAR_REJECTED = Duration.ofSeconds(3);
 
-    private static final long POLL_NANOS = 100_000_000;
-
-    private final Home home;
-    private final ClusterCommands clusters;
-    private final ClusterMembers members;
-    private final Answer.Handler here;
-    private final Call call;
-
-    /** The cluster of this node; null when it has none. */
-    private final @Nullable Cluster now;
-
-    /**
-     * @param here runs a request on this node
-     */
-    ClusterJoin(
-            Home home,
-            ClusterCommands clusters,
-            ClusterMembers members,
-            Answer.Handler here,
-            Call call) {
-        this.home = home;
-        this.clusters = clusters;
-        this.members = members;
-        this.here = here;
-        this.call = call;
-        now = clusters.current();
-    }
+    private static final Duration POLL = Duration.ofMillis(100);
 
     /**
      * @param askedName empty for the host name of the new node
      */
     void run(String address, String code, String askedName, ClusterDelivery delivery)
             throws IOException, CommandFailed {
-        if (now == null && clusters.isEdited()) {
-            Cluster _ = clusters.required(); // It fails, and says what cluster.xml waits for.
+        if (now == null && context.cluster().isEdited()) {
+            Cluster _ =
+                    context.cluster().required(); // It fails, and says what cluster.xml waits for.
         }
-        ClusterCommands.Edited before = now == null ? null : clusters.edited(call);
+        ClusterCommands.Edited before = now == null ? null : context.cluster().edited(call);
         try (InvitedNode invited = InvitedNode.connect(address, code)) {
             var node = new NewNode(invited, address);
             String name =
@@ -75,10 +54,10 @@ final class ClusterJoin {
                     before == null
                             ? node.firstCluster(name)
                             : node.joined(before.xml(), before.config(), name);
-            deliver(name, invited, clusters.pack(xml, call), delivery);
+            deliver(name, invited, context.cluster().pack(xml, call), delivery);
             if (awaitHeartbeat(name)) {
                 call.step("%s is in the cluster".formatted(name));
-                ModulesFor.node(name, home, now).forEach(call::step);
+                nextCommands(name).forEach(call::step);
             } else if (isRejected(name)) {
                 call.warn("%s has the cluster, but %s".formatted(name, Mismatch.REPLAYED));
             } else {
@@ -89,7 +68,7 @@ final class ClusterJoin {
                                 .formatted(
                                         name,
                                         TO_HEAR.toSeconds(),
-                                        home.bin().resolve("firewallcfg")));
+                                        context.home().bin().resolve("firewallcfg")));
             }
         }
     }
@@ -107,7 +86,7 @@ final class ClusterJoin {
         String user = call.caller().user();
         try (var open = new ClusterDelivery.Sessions()) {
             if (now != null && !content.inEffect()) {
-                var sessions = new NodeSession.Opener(home, now, here, user);
+                var sessions = context.client().sessions(now, user);
                 for (String node : now.config().nodes()) {
                     if (!node.equals(name) && !sessions.isHere(node)) {
                         open.add(node, sessions.open(node));
@@ -118,13 +97,13 @@ final class ClusterJoin {
             if (!content.inEffect()) {
                 open.add(
                         now == null ? OwnNode.shortName() : now.ownNode(),
-                        NodeSession.here(here, user));
+                        context.client().local(user));
             }
-            String before = clusters.edit(content.xml());
+            String before = context.cluster().edit(content.xml());
             try {
                 delivery.check(open, content);
             } catch (CommandFailed refused) {
-                String _ = clusters.edit(before);
+                String _ = context.cluster().edit(before);
                 throw refused;
             }
             delivery.apply(
@@ -138,17 +117,41 @@ final class ClusterJoin {
 
     private boolean awaitHeartbeat(String node) {
         long begun = System.nanoTime();
-        while (members.others().stream().noneMatch(table -> table.confinfo().node().equals(node))) {
+        while (context.members().others().stream()
+                .noneMatch(table -> table.confinfo().node().equals(node))) {
             Duration limit = isRejected(node) ? TO_HEAR_REJECTED : TO_HEAR;
             if (System.nanoTime() - begun > limit.toNanos()) {
                 return false;
             }
-            LockSupport.parkNanos(POLL_NANOS);
+            Poll.pause(POLL);
         }
         return true;
     }
 
     private boolean isRejected(String node) {
-        return Mismatch.REPLAYED.equals(members.silent().get(node));
+        return Mismatch.REPLAYED.equals(context.members().silent().get(node));
+    }
+
+    /** The commands that bring the new node its mirrors and all farms, and start them there. */
+    private List<String> nextCommands(String node) throws IOException {
+        var lines = new ArrayList<String>();
+        for (String name : now == null ? List.<String>of() : context.modules().configured()) {
+            ModuleConfig config = context.modules().readable(name);
+            Mode mode = config == null ? null : config.mode();
+            List<String> pair = KeptPair.read(context.home().module(name)).nodes();
+            if (mode == Mode.MIRROR && pair.contains(node)) {
+                lines.add(
+                        "    safekit -H %1$s -E %2$s && safekit -H %3$s second -m %2$s"
+                                .formatted(String.join(",", pair), name, node));
+            } else if (mode == Mode.FARM) {
+                lines.add(
+                        "    safekit -H \"*\" -E %1$s && safekit -H %2$s start -m %1$s"
+                                .formatted(name, node));
+            }
+        }
+        if (!lines.isEmpty()) {
+            lines.addFirst("It gets the modules of this node by:");
+        }
+        return lines;
     }
 }

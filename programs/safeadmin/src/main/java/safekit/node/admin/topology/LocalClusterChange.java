@@ -2,30 +2,32 @@ package safekit.node.admin.topology;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.core.ha.mirror.Command;
 import safekit.core.ha.mirror.ModuleCommand;
 import safekit.core.protocol.local.LocalMessage.Request;
-import safekit.node.admin.install.Modules;
+import safekit.linux.concurrent.Deadline;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.supervision.Supervisor;
 import safekit.node.cluster.ClusterCommands;
-import safekit.node.home.Home;
 import safekit.node.local.Reporter;
 import safekit.node.order.ModuleCommandCodec;
 
 /** Applies another cluster configuration on this node and tells its modules. Thread-safe. */
 public final class LocalClusterChange {
-    private final Home home;
+    private static final Duration RESERVATION_TIMEOUT = Duration.ofMinutes(2);
+
+    private final DaemonContext context;
     private final ClusterCommands cluster;
-    private final Modules modules;
     private final Supervisor supervisor;
-    private final AtomicReference<@Nullable Reservation> reserved = new AtomicReference<>();
+
+    /** Guarded by this. */
+    private @Nullable Reservation reserved;
 
     /**
      * How to treat a new configuration.
@@ -36,41 +38,31 @@ public final class LocalClusterChange {
      */
     public record Options(String lock, boolean stopModules, String forcedCommand) {}
 
-    /** Reserves this node for the administrator who is giving all nodes another cluster.xml. */
-    private record Reservation(String changeId, String author, long since) {
-        /** It expires, so that a node that died meanwhile does not block the others forever. */
-        boolean isValid() {
-            return System.nanoTime() - since < TimeUnit.MINUTES.toNanos(2);
-        }
-    }
+    /** Reserves this node for one change. It expires, so that a dead coordinator blocks nobody. */
+    private record Reservation(String changeId, String author, Deadline expiry) {}
 
-    public LocalClusterChange(
-            Home home, ClusterCommands cluster, Modules modules, Supervisor supervisor) {
-        this.home = home;
-        this.cluster = cluster;
-        this.modules = modules;
-        this.supervisor = supervisor;
+    public LocalClusterChange(DaemonContext context) {
+        this.context = context;
+        cluster = context.cluster();
+        supervisor = context.supervisor();
     }
 
     /** Keeps other changes out until this one is released. Fails if another one is under way. */
-    public void reserve(String changeId, String author) throws CommandFailed {
-        var mine = new Reservation(changeId, author, System.nanoTime());
-        Reservation holder =
-                reserved.updateAndGet(
-                        now ->
-                                now == null || now.changeId().equals(changeId) || !now.isValid()
-                                        ? mine
-                                        : now);
-        if (holder != null && !holder.changeId().equals(changeId)) {
+    public synchronized void reserve(String changeId, String author) throws CommandFailed {
+        Reservation holder = reserved;
+        if (holder != null && !holder.changeId().equals(changeId) && !holder.expiry().hasPassed()) {
             throw new CommandFailed(
                             Code.BUSY,
                             holder.author() + " gives the nodes another cluster.xml just now")
                     .advise("try again when that has ended");
         }
+        reserved = new Reservation(changeId, author, Deadline.after(RESERVATION_TIMEOUT));
     }
 
-    public void release(String changeId) {
-        reserved.updateAndGet(now -> now != null && now.changeId().equals(changeId) ? null : now);
+    public synchronized void release(String changeId) {
+        if (reserved != null && reserved.changeId().equals(changeId)) {
+            reserved = null;
+        }
     }
 
     /** Fails if {@link #apply} would fail with this cluster.zip of another node. */
@@ -125,7 +117,8 @@ public final class LocalClusterChange {
     }
 
     private ClusterEffects effects() {
-        return new ClusterEffects(home, modules, supervisor.running(), cluster.current());
+        return new ClusterEffects(
+                context.home(), context.modules(), supervisor.running(), cluster.current());
     }
 
     private static void refuseStops(Options options, Map<String, String> stopped)
@@ -143,13 +136,8 @@ public final class LocalClusterChange {
         var reason = new StringBuilder();
         int code;
         try {
-            code =
-                    supervisor
-                            .questions()
-                            .ask(
-                                    module,
-                                    Request.of("safeadmin", "cluster"),
-                                    output -> reason.append(output.text()));
+            Request request = Request.of("safeadmin", "cluster");
+            code = supervisor.questions().ask(module, request, out -> reason.append(out.text()));
         } catch (IOException notListeningYet) {
             code = 0; // The module is told again with each pulse.
         }

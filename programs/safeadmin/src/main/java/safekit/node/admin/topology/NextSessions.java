@@ -6,11 +6,10 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.core.config.cluster.ClusterChange;
 import safekit.core.config.cluster.ClusterConfig;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.link.NodeSession;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
-import safekit.node.home.Home;
-import safekit.node.local.Answer;
 
 /**
  * Reaches the nodes of a cluster.xml that is not applied yet. A node may have another name or
@@ -28,15 +27,13 @@ final class NextSessions {
     /**
      * @param now the cluster in effect
      * @param content the cluster that comes
-     * @param here runs a command on this node
      * @param user who gives the commands
      * @param off whether nothing at all is heard of a node of the cluster in effect
      */
     NextSessions(
-            Home home,
+            NodeClient client,
             Cluster now,
             ClusterCommands.Content content,
-            Answer.Handler here,
             String user,
             Predicate<String> off)
             throws CommandFailed {
@@ -45,14 +42,11 @@ final class NextSessions {
         change = ClusterChange.of(now.config(), config);
         requirePossible(now, config);
         String own = change.next(now.ownNode());
-        before = new NodeSession.Opener(home, now, here, user);
-        next = new NodeSession.Opener(home, now.movedTo(config, own), here, user);
+        before = client.sessions(now, user);
+        next = client.sessions(now.movedTo(config, own), user);
         boolean same = config.port() == now.config().port() && content.key().equals(now.key());
         var after = new Cluster(config, own, content.signature(), content.key());
-        applied =
-                same || content.key().bytes() == null
-                        ? null
-                        : new NodeSession.Opener(home, after, here, user);
+        applied = same || content.key().bytes() == null ? null : client.sessions(after, user);
     }
 
     /** Fails unless this node can take the cluster to this configuration in one step. */

@@ -3,32 +3,20 @@ package safekit.node.admin.topology;
 import java.io.IOException;
 import java.util.List;
 import safekit.api.CommandFailed;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.link.NodeNames;
 import safekit.node.admin.operation.Call;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
-import safekit.node.cluster.ClusterMembers;
-import safekit.node.home.Home;
-import safekit.node.local.Answer;
 
 /** The entry to the changes that concern several nodes of the cluster. Thread-safe. */
 public final class Topology implements AutoCloseable {
-    private final Home home;
-    private final ClusterCommands clusters;
-    private final ClusterMembers members;
-    private final Answer.Handler here;
+    private final DaemonContext context;
     private final UnfinishedCluster unfinished;
 
-    /**
-     * @param here runs a request on this node
-     */
-    public Topology(
-            Home home, ClusterCommands clusters, ClusterMembers members, Answer.Handler here) {
-        this.home = home;
-        this.clusters = clusters;
-        this.members = members;
-        this.here = here;
-        unfinished = new UnfinishedCluster(home, clusters, here);
+    public Topology(DaemonContext context) {
+        this.context = context;
+        unfinished = new UnfinishedCluster(context.client());
     }
 
     /** Continues a change that the previous safeadmin did not finish. */
@@ -44,11 +32,12 @@ public final class Topology implements AutoCloseable {
      */
     public void export(String nodes, String lock, boolean stopModules, Call call)
             throws IOException, CommandFailed {
-        Cluster now = clusters.required();
+        Cluster now = context.cluster().required();
         List<String> named = NodeNames.parse(nodes, now.config());
-        ClusterCommands.Content content = clusters.pack(call);
+        ClusterCommands.Content content = context.cluster().pack(call);
+        String user = call.caller().user();
         var sessions =
-                new NextSessions(home, now, content, here, call.caller().user(), members::isOff);
+                new NextSessions(context.client(), now, content, user, context.members()::isOff);
         new ClusterDelivery(call, ClusterDelivery.options(lock, stopModules), unfinished)
                 .run(named, sessions, content);
     }
@@ -61,7 +50,8 @@ public final class Topology implements AutoCloseable {
     public void join(String address, String code, String name, Call call)
             throws IOException, CommandFailed {
         var delivery = new ClusterDelivery(call, ClusterDelivery.options("", false), unfinished);
-        new ClusterJoin(home, clusters, members, here, call).run(address, code, name, delivery);
+        new ClusterJoin(context, call, context.cluster().current())
+                .run(address, code, name, delivery);
     }
 
     @Override

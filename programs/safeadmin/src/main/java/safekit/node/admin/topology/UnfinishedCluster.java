@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -17,12 +16,12 @@ import safekit.api.Common;
 import safekit.api.Role;
 import safekit.api.catalog.ClusterOperations;
 import safekit.api.cluster.ClusterReceipt;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.file.DurableFile;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Call;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
-import safekit.node.home.Home;
-import safekit.node.local.Answer;
 import safekit.node.local.CollectedReports;
 import safekit.node.local.Reporter;
 
@@ -36,17 +35,13 @@ final class UnfinishedCluster implements ClusterDelivery.Progress, AutoCloseable
     private static final String USER = "root";
     private static final long LONGEST_PAUSE_SECONDS = 30;
 
-    private final Home home;
-    private final ClusterCommands clusters;
-    private final Answer.Handler here;
+    private final NodeClient client;
     private final Path file;
     private final Path zip;
-    private final ScheduledExecutorService later =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().name("unfinished cluster").daemon().factory());
+    private final ScheduledExecutorService later = Threads.scheduler("unfinished cluster");
 
-    /** Why the last attempt failed; the log tells each reason once. Only {@link #later} uses it. */
-    private String told = "";
+    /** Why the last attempt failed; each reason is logged once. Only {@link #later} uses it. */
+    private String lastFailure = "";
 
     /**
      * An unfinished change of the cluster, as it is noted on the disk.
@@ -56,15 +51,10 @@ final class UnfinishedCluster implements ClusterDelivery.Progress, AutoCloseable
      */
     private record Change(String delivery, String before, String lock, List<String> nodes) {}
 
-    /**
-     * @param here runs a command on this node
-     */
-    UnfinishedCluster(Home home, ClusterCommands clusters, Answer.Handler here) {
-        this.home = home;
-        this.clusters = clusters;
-        this.here = here;
-        file = home.cluster().resolve("unfinished");
-        zip = home.cluster().resolve("unfinished.zip");
+    UnfinishedCluster(NodeClient client) {
+        this.client = client;
+        file = client.home().cluster().resolve("unfinished");
+        zip = client.home().cluster().resolve("unfinished.zip");
     }
 
     @Override
@@ -72,7 +62,7 @@ final class UnfinishedCluster implements ClusterDelivery.Progress, AutoCloseable
             String delivery, String lock, List<String> nodes, ClusterCommands.Content content)
             throws IOException {
         Files.deleteIfExists(file); // It must never stand beside the content of another change.
-        Cluster now = clusters.current();
+        Cluster now = client.clusters().current();
         if (now != null && !content.inEffect()) {
             DurableFile.writePrivately(zip, content.zip().toArray());
             DurableFile.write(
@@ -88,7 +78,7 @@ final class UnfinishedCluster implements ClusterDelivery.Progress, AutoCloseable
         if (change != null && change.delivery().equals(delivery)) {
             Files.delete(file);
             Files.deleteIfExists(zip);
-            DurableFile.syncDirectory(home.cluster());
+            DurableFile.syncDirectory(client.home().cluster());
         }
     }
 
@@ -131,10 +121,10 @@ final class UnfinishedCluster implements ClusterDelivery.Progress, AutoCloseable
             reports.warn(String.valueOf(notYet.getMessage()));
         }
         String text = String.join("\n", reports.lines());
-        if (!text.isEmpty() && !text.equals(told)) {
+        if (!text.isEmpty() && !text.equals(lastFailure)) {
             LOG.log(System.Logger.Level.WARNING, "the interrupted -G: {0}", text);
         }
-        told = text;
+        lastFailure = text;
         if (!finished) {
             tryIn(Math.min(2 * pause, LONGEST_PAUSE_SECONDS), change);
         }
@@ -145,33 +135,26 @@ final class UnfinishedCluster implements ClusterDelivery.Progress, AutoCloseable
      * has applied since then stays.
      */
     private boolean finish(Change change, Reporter reporter) throws IOException, CommandFailed {
-        if (clusters.waiting() != null) {
+        if (client.clusters().waiting() != null) {
             return false;
         }
-        Cluster now = clusters.current();
+        Cluster now = client.clusters().current();
         ClusterCommands.Content content = content(change);
         if (content != null && now != null && now.signature().equals(change.before())) {
             var export =
                     ClusterOperations.EXPORT
                             .arguments()
                             .with(Common.COMMAND_LINE, "-G, which was interrupted");
-            var call =
-                    new Call(
-                            export,
-                            new Caller(USER, Role.ADMIN, Caller.Origin.LOCAL),
-                            "/",
-                            Map.of(),
-                            reporter);
+            var caller = new Caller(USER, Role.ADMIN, Caller.Origin.LOCAL);
+            var call = new Call(export, caller, "/", Map.of(), reporter);
             // --stop-modules is not repeated: it was meant for the modules of that moment.
             Arguments<ClusterReceipt> options =
                     ClusterDelivery.options(change.lock(), false)
                             .with(ClusterOperations.SIGNATURE_BEFORE, change.before())
                             .with(ClusterOperations.SIGNATURE_AFTER, content.signature());
+            var sessions = new NextSessions(client, now, content, USER, _ -> false);
             new ClusterDelivery(call, options, this, change.delivery())
-                    .finish(
-                            change.nodes(),
-                            new NextSessions(home, now, content, here, USER, _ -> false),
-                            content);
+                    .finish(change.nodes(), sessions, content);
         }
         ended(change.delivery());
         return true;

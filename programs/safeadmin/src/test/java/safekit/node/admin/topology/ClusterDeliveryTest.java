@@ -25,6 +25,7 @@ import safekit.core.protocol.bytes.Bytes;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.core.protocol.wire.ClusterKey;
 import safekit.node.admin.link.LinkServer;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Call;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
@@ -98,13 +99,12 @@ class ClusterDeliveryTest {
                 };
         var zip = Bytes.copyOf("zip".getBytes(StandardCharsets.US_ASCII));
         var content = new ClusterCommands.Content(zip, "", next, now.key(), false);
+        var clusters = new ClusterCommands(new ClusterFiles(HOME.cluster()), _ -> {});
+        var client = new NodeClient(HOME, clusters, here);
         var caller = new Caller("anna", Role.ADMIN, Caller.Origin.LOCAL);
         var call = new Call(ClusterOperations.EXPORT.arguments(), caller, "/", Map.of(), reports);
         new ClusterDelivery(call, ClusterDelivery.options("", false), new Noted())
-                .run(
-                        named,
-                        new NextSessions(HOME, now, content, here, "anna", _ -> isOff),
-                        content);
+                .run(named, new NextSessions(client, now, content, "anna", _ -> isOff), content);
         assertThat(progress).containsExactly("begins on [node1]", "ended");
     }
 

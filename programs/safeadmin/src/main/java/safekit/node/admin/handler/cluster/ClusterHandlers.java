@@ -29,34 +29,26 @@ import safekit.core.config.compare.Difference;
 import safekit.core.diagnostics.message.CommandText;
 import safekit.core.ha.farm.MemberTable;
 import safekit.linux.file.DurableFile;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.admin.supervision.Supervisor;
-import safekit.node.admin.table.KnownNodes;
 import safekit.node.admin.topology.LocalClusterChange;
 import safekit.node.admin.topology.LocalClusterChange.Options;
 import safekit.node.cluster.Cluster;
-import safekit.node.cluster.ClusterCommands;
-import safekit.node.home.Home;
 
 /** Shows and changes the cluster configuration of this node. */
-public record ClusterHandlers(
-        Home home,
-        ClusterCommands cluster,
-        LocalClusterChange change,
-        Supervisor supervisor,
-        KnownNodes nodes) {
+public record ClusterHandlers(DaemonContext context, LocalClusterChange change) {
     /** The id under which {@code cluster config} reserves this node. */
     private static final String LOCAL_CHANGE = "";
 
     public void register(Handlers handlers) {
         handlers.addAction(ClusterOperations.CONFIG, this::config);
         handlers.addAction(ClusterOperations.DECONFIG, _ -> deconfig());
-        handlers.addAction(ClusterOperations.GENKEY, call -> cluster.key(true, call));
-        handlers.addAction(ClusterOperations.DELKEY, call -> cluster.key(false, call));
+        handlers.addAction(ClusterOperations.GENKEY, call -> context.cluster().key(true, call));
+        handlers.addAction(ClusterOperations.DELKEY, call -> context.cluster().key(false, call));
         handlers.add(ClusterOperations.RECEIVE, this::receive);
         handlers.addAction(ClusterOperations.MAY_LEAVE, this::mayLeave);
-        new ClusterFileHandlers(home, change).register(handlers);
+        new ClusterFileHandlers(context.home(), change).register(handlers);
         handlers.add(ClusterOperations.CONFINFO, _ -> signatures());
         handlers.add(ClusterOperations.STATE, _ -> modules());
     }
@@ -95,7 +87,7 @@ public record ClusterHandlers(
                         call.text(LOCK),
                         call.has(STOP_MODULES),
                         "safekit -H NODES -G --stop-modules");
-        Path zip = Files.createTempFile(home.cluster(), "delivered", ".zip");
+        Path zip = Files.createTempFile(context.home().cluster(), "delivered", ".zip");
         try {
             DurableFile.writePrivately(zip, call.get(ZIP));
             if (call.has(RESERVE)) {
@@ -111,12 +103,12 @@ public record ClusterHandlers(
     }
 
     private String signature() throws CommandFailed {
-        Cluster waiting = cluster.waiting();
-        return (waiting == null ? cluster.required() : waiting).signature();
+        Cluster waiting = context.cluster().waiting();
+        return (waiting == null ? context.cluster().required() : waiting).signature();
     }
 
     private void mayLeave(Call call) throws CommandFailed {
-        List<String> running = supervisor.running();
+        List<String> running = context.supervisor().running();
         if (!running.isEmpty() && !call.has(STOP_MODULES)) {
             throw new CommandFailed(Code.CONFLICT, "it would stop " + String.join(", ", running))
                     .advise("%s does so", "safekit -H NODES -G --stop-modules");
@@ -124,19 +116,19 @@ public record ClusterHandlers(
     }
 
     private void deconfig() throws IOException, CommandFailed {
-        List<String> running = supervisor.running();
+        List<String> running = context.supervisor().running();
         if (!running.isEmpty()) {
             throw new CommandFailed(Code.CONFLICT, "modules are running")
                     .because(String.join(", ", running))
                     .advise("stop them first with %s", "safekit shutdown");
         }
-        cluster.deconfig();
-        supervisor.clusterChanged(false);
+        context.cluster().deconfig();
+        context.supervisor().clusterChanged(false);
     }
 
     private ClusterSignatures signatures() throws IOException, CommandFailed {
         var rows = new ArrayList<ClusterSignatures.Node>();
-        for (MemberTable table : nodes.tables()) {
+        for (MemberTable table : context.nodes().tables()) {
             MemberTable.Confinfo each = table.confinfo();
             rows.add(
                     new ClusterSignatures.Node(
@@ -146,12 +138,12 @@ public record ClusterHandlers(
                             each.locked(),
                             Instant.ofEpochSecond(each.date()).toString()));
         }
-        return new ClusterSignatures(rows, nodes.silent());
+        return new ClusterSignatures(rows, context.nodes().silent());
     }
 
     private ClusterModules modules() throws IOException, CommandFailed {
         var rows = new ArrayList<ClusterModules.Entry>();
-        for (MemberTable table : nodes.tables()) {
+        for (MemberTable table : context.nodes().tables()) {
             for (MemberTable.Module each : table.modules()) {
                 rows.add(
                         new ClusterModules.Entry(
@@ -165,7 +157,9 @@ public record ClusterHandlers(
             }
         }
         return new ClusterModules(
-                rows, nodes.silent(), nodes.differences().stream().map(Difference::text).toList());
+                rows,
+                context.nodes().silent(),
+                context.nodes().differences().stream().map(Difference::text).toList());
     }
 
     private static String date(long epochSeconds) {

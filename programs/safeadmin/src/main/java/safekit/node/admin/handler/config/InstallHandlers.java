@@ -18,23 +18,19 @@ import safekit.api.config.ModuleNames;
 import safekit.api.config.Ports;
 import safekit.core.config.module.ModuleConfig;
 import safekit.node.admin.configure.Installer;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.delivery.DeliveryReceiver;
 import safekit.node.admin.install.Configuration;
 import safekit.node.admin.install.Installation;
-import safekit.node.admin.install.Modules;
 import safekit.node.admin.install.PortList;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.cluster.Cluster;
-import safekit.node.cluster.ClusterCommands;
 import safekit.node.home.ModuleHome;
 
 /** Installs, lists and removes modules, and manages their keys. */
 public record InstallHandlers(
-        Modules modules,
-        ClusterCommands cluster,
-        Installer installer,
-        DeliveryReceiver deliveries) {
+        DaemonContext context, Installer installer, DeliveryReceiver deliveries) {
     private static final int DEFAULT_CLUSTER_PORT = 4800;
 
     public void register(Handlers handlers) {
@@ -46,7 +42,7 @@ public record InstallHandlers(
                 ModuleOperations.DELKEY, call -> installer.deleteKey(call.module(), call));
         handlers.add(
                 ModuleOperations.LIST,
-                _ -> new ModuleNames(List.copyOf(modules.installed().keySet())));
+                _ -> new ModuleNames(List.copyOf(context.modules().installed().keySet())));
         handlers.add(ModuleOperations.LISTID, _ -> ids());
         handlers.add(ModuleOperations.GETPORTS, this::ports);
     }
@@ -86,7 +82,7 @@ public record InstallHandlers(
 
     private ModuleIdList ids() throws IOException {
         return new ModuleIdList(
-                modules.installed().entrySet().stream()
+                context.modules().installed().entrySet().stream()
                         .map(each -> new ModuleIdList.Entry(each.getKey(), each.getValue()))
                         .toList());
     }
@@ -95,15 +91,15 @@ public record InstallHandlers(
         String name = call.find(Common.OPTIONAL_MODULE);
         int id = call.has(ModuleOperations.ID) ? call.get(ModuleOperations.ID) : 0;
         if (name == null) {
-            for (Map.Entry<String, Integer> entry : modules.installed().entrySet()) {
+            for (Map.Entry<String, Integer> entry : context.modules().installed().entrySet()) {
                 name = entry.getValue() == id ? entry.getKey() : name;
             }
         }
         ModuleConfig config = null;
         if (name != null) {
-            ModuleHome module = modules.required(name);
-            id = modules.id(module);
-            config = modules.active(name);
+            ModuleHome module = context.modules().required(name);
+            id = context.modules().id(module);
+            config = context.modules().active(name);
             if (config == null) {
                 config = Configuration.readable(module, call.environment());
             }
@@ -113,7 +109,7 @@ public record InstallHandlers(
                     Problem.Code.INVALID_ARGUMENT,
                     "a module id is between 1 and " + Installation.LARGEST_ID);
         }
-        Cluster applied = cluster.current();
+        Cluster applied = context.cluster().current();
         return PortList.of(
                 applied == null ? DEFAULT_CLUSTER_PORT : applied.config().port(), id, config);
     }

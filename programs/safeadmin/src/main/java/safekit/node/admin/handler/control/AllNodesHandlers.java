@@ -1,17 +1,13 @@
 package safekit.node.admin.handler.control;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.Future;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
@@ -29,30 +25,26 @@ import safekit.core.diagnostics.status.Condition;
 import safekit.core.diagnostics.status.Member;
 import safekit.core.diagnostics.status.MemberText;
 import safekit.core.protocol.local.LocalMessage.Request;
-import safekit.node.admin.link.NodeClient;
+import safekit.linux.concurrent.Poll;
+import safekit.linux.concurrent.Threads;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.admin.supervision.ModuleStates;
-import safekit.node.cluster.ClusterCommands;
 import safekit.node.local.Reporter;
 
 /**
  * Starts and stops a module on all its nodes, in the order of a {@link ControlPlan}. It uses only
  * commands that nodes of earlier versions have too.
  */
-public record AllNodesHandlers(
-        Handlers handlers,
-        ClusterCommands cluster,
-        NodeClient nodes,
-        ModuleStates states,
-        ResyncProgress resyncs) {
+public record AllNodesHandlers(DaemonContext context) {
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(15);
-    private static final long CANCEL_CHECK_MILLIS = 500;
+    private static final Duration CANCEL_CHECK = Duration.ofMillis(500);
+    private static final Duration POLL = Duration.ofMillis(20);
 
     /** How a running module of any version refuses {@code start}. */
     private static final String ALREADY_STARTED = "the module is already started";
 
-    public void register() {
+    public void register(Handlers handlers) {
         handlers.addAction(ControlOperations.MODULE_START, this::start);
         handlers.addAction(ControlOperations.MODULE_STOP, this::stop);
     }
@@ -94,13 +86,10 @@ public record AllNodesHandlers(
         var conditions = new LinkedHashMap<String, Condition>();
         var unreachable = new ArrayList<String>();
         Mode mode = null;
-        for (String node : cluster.required().config().nodes()) {
+        for (String node : context.cluster().required().config().nodes()) {
             try {
-                String text =
-                        nodes.ask(
-                                node,
-                                Request.of("root", MonitoringOperations.STATUS_NODE.name()),
-                                STATUS_TIMEOUT);
+                Request request = Request.of("root", MonitoringOperations.STATUS_NODE.name());
+                String text = context.client().askText(node, request, STATUS_TIMEOUT);
                 for (Member.ConfiguredModule each :
                         MemberText.parse(node, text.lines().toList()).modules()) {
                     Condition condition = each.condition();
@@ -171,41 +160,34 @@ public record AllNodesHandlers(
             if (call.isCancelled()) {
                 throw cancelled();
             }
-            if (node.equals(cluster.required().ownNode())) {
-                handlers.invoke(step, call.reportingTo(new Unattended(call)));
+            String own = context.cluster().required().ownNode();
+            if (node.equals(own)) {
+                context.handlers().invoke(step, call.reportingTo(new Unattended(call)));
                 return;
             }
-            Request request =
-                    call.request(
-                            step.with(
-                                    Common.USER,
-                                    call.author() + "@" + cluster.required().ownNode()));
+            Request request = call.request(step.with(Common.USER, call.author() + "@" + own));
             var end = new CompletableFuture<Boolean>();
-            var answer = new FutureTask<>(() -> nodes.askUntil(node, request, end));
-            Thread.ofPlatform().daemon().name("command for " + node).start(answer);
             try {
-                await(answer);
+                await(
+                        Threads.call(
+                                "command for " + node,
+                                () -> context.client().askText(node, request, end)));
             } finally {
                 end.complete(true);
             }
         }
 
-        private void await(FutureTask<String> answer) throws IOException, CommandFailed {
-            ResyncProgress.Tracker resync = resyncs.track(call.module(), call);
+        private void await(Future<String> answer) throws IOException, CommandFailed {
+            var resync = new ResyncProgress(context, call);
             while (!call.isCancelled()) {
-                try {
-                    String _ = answer.get(CANCEL_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+                if (!Poll.until(CANCEL_CHECK, POLL, answer::isDone)) {
+                    resync.update(context.states().of(call.module()));
+                } else if (answer.state() == Future.State.SUCCESS) {
                     return;
-                } catch (TimeoutException stillRunning) {
-                    resync.update(states.of(call.module()));
-                } catch (ExecutionException e) {
-                    if (e.getCause() instanceof CommandFailed refused) {
-                        throw refused;
-                    }
-                    throw new IOException(e.getMessage(), e);
-                } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                    throw new InterruptedIOException("safeadmin is stopping");
+                } else if (answer.exceptionNow() instanceof CommandFailed refused) {
+                    throw refused;
+                } else {
+                    throw new IOException(answer.exceptionNow());
                 }
             }
             throw cancelled();

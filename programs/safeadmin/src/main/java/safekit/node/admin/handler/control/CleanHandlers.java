@@ -9,17 +9,12 @@ import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Problem;
 import safekit.api.catalog.CleanupOperations;
-import safekit.node.admin.install.Modules;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.admin.proxy.Records;
-import safekit.node.admin.supervision.BootStarts;
 import safekit.node.admin.supervision.Endings;
 import safekit.node.admin.supervision.RunningModule;
 import safekit.node.admin.supervision.StartMark;
-import safekit.node.admin.supervision.Stops;
-import safekit.node.admin.supervision.Supervisor;
-import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.node.script.Userlogs;
 import safekit.node.store.Cleanup;
@@ -30,14 +25,7 @@ import safekit.node.store.ResourceStore.Assignment;
  * Implements {@code clean} and {@code dbclean.sh}. Only the databases and the script output are
  * touched: a module never reads them to decide anything.
  */
-public record CleanHandlers(
-        Home home,
-        Modules modules,
-        Supervisor supervisor,
-        BootStarts boots,
-        Stops stops,
-        Records records) {
-
+public record CleanHandlers(DaemonContext context) {
     public void register(Handlers handlers) {
         handlers.addAction(CleanupOperations.CLEAN, this::clean);
         handlers.addAction(CleanupOperations.DBCLEAN, this::deleteExpired);
@@ -48,8 +36,8 @@ public record CleanHandlers(
         String target = call.get(CleanupOperations.TARGET);
         List<String> names =
                 only == null
-                        ? List.copyOf(modules.installed().keySet())
-                        : List.of(modules.required(only).name());
+                        ? List.copyOf(context.modules().installed().keySet())
+                        : List.of(context.modules().required(only).name());
         if (target.equals("process")) {
             if (only == null) {
                 throw new CommandFailed(
@@ -57,18 +45,20 @@ public record CleanHandlers(
                                 "clean process needs -m AM, because it kills that module")
                         .advise("%s stops all modules cleanly", "safekit shutdown");
             }
-            kill(home.module(only), call);
+            kill(context.home().module(only), call);
             return;
         }
         if (!target.equals("log")) {
             requireStopped(names, call);
             for (String name : names) {
-                supervisor.whileStopped(name, () -> cleanResources(home.module(name), call));
+                context.supervisor()
+                        .whileStopped(
+                                name, () -> cleanResources(context.home().module(name), call));
             }
         }
         if (!target.equals("resource")) {
             for (String name : names) {
-                cleanLog(home.module(name), call);
+                cleanLog(context.home().module(name), call);
             }
         }
     }
@@ -76,8 +66,8 @@ public record CleanHandlers(
     /** Checks all modules first, so that a refused command has deleted nothing. */
     private void requireStopped(List<String> names, Call call) throws IOException, CommandFailed {
         for (String name : names) {
-            stops.awaitEnd(name, "clean", call);
-            if (supervisor.running().contains(name)) {
+            context.stops().awaitEnd(name, "clean", call);
+            if (context.supervisor().running().contains(name)) {
                 throw new CommandFailed(
                                 Problem.Code.CONFLICT,
                                 "the module %s is running and needs its resources".formatted(name))
@@ -90,15 +80,15 @@ public record CleanHandlers(
 
     private void kill(ModuleHome module, Call call) throws IOException, CommandFailed {
         String name = module.name();
-        stops.ordered(name);
+        context.stops().ordered(name);
         StartMark.of(module).clear();
-        boots.cancel(module);
-        if (supervisor.isStopped(name)) {
+        context.boots().cancel(module);
+        if (context.supervisor().isStopped(name)) {
             call.step("The module %s has no process".formatted(name));
             return;
         }
-        supervisor.killForGood(name);
-        stops.awaitEnd(name, "clean", call);
+        context.supervisor().killForGood(name);
+        context.stops().awaitEnd(name, "clean", call);
         call.step("The process of the module %s was killed".formatted(name));
     }
 
@@ -106,14 +96,15 @@ public record CleanHandlers(
         String name = module.name();
         // A module without a log has never run, which status must still report.
         if (Files.exists(module.log())) {
-            new Endings(records).rememberShutdown(module);
+            new Endings(context.records()).rememberShutdown(module);
             if (!Cleanup.MODULE_LOG.empty(module.log())) {
-                if (supervisor.runs(name)) {
+                if (context.runs(name)) {
                     throw RunningModule.refusal(name, "is running, and its log is corrupt");
                 }
-                supervisor.whileStopped(name, () -> Cleanup.MODULE_LOG.replace(module.log()));
+                context.supervisor()
+                        .whileStopped(name, () -> Cleanup.MODULE_LOG.replace(module.log()));
             }
-            records.print(name, true, "Action clean log called by " + call.author());
+            context.records().print(name, true, "Action clean log called by " + call.author());
         }
         new Userlogs(module).clear();
         call.step("The log of the module %s was deleted".formatted(name));
@@ -148,9 +139,9 @@ public record CleanHandlers(
     private void deleteExpired(Call call) throws IOException, CommandFailed {
         String name = call.find(Common.OPTIONAL_MODULE);
         if (name == null) {
-            Cleanup.COMMAND_LOG.deleteExpired(home.nodeLog());
+            Cleanup.COMMAND_LOG.deleteExpired(context.home().nodeLog());
         } else {
-            ModuleHome module = modules.required(name);
+            ModuleHome module = context.modules().required(name);
             Cleanup.MODULE_LOG.deleteExpired(module.log());
             Cleanup.RESOURCES.deleteExpired(module.resources());
         }

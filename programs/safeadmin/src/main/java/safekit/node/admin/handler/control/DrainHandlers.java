@@ -19,21 +19,13 @@ import safekit.core.diagnostics.status.Member;
 import safekit.core.ha.farm.MemberTable;
 import safekit.core.ha.maintenance.Announcement;
 import safekit.core.ha.maintenance.DrainPlan;
-import safekit.node.admin.install.Modules;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.maintenance.MaintenanceKeeper;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.admin.supervision.ModuleStates;
-import safekit.node.admin.table.LocalModules;
-import safekit.node.cluster.ClusterMembers;
 
 /** The commands {@code safekit node drain} and {@code resume} (docs/manual/maintenance.md). */
-public record DrainHandlers(
-        Modules modules,
-        ModuleStates states,
-        MaintenanceKeeper keeper,
-        ClusterMembers members,
-        LocalModules local) {
+public record DrainHandlers(DaemonContext context, MaintenanceKeeper keeper) {
     private static final Duration MOVE_TIMEOUT = Duration.ofMinutes(15);
 
     /** What the other nodes report can be some seconds old, so a refusal is not final at once. */
@@ -42,23 +34,24 @@ public record DrainHandlers(
     private static final Duration POLL = Duration.ofMillis(200);
 
     public void register(Handlers handlers) {
-        handlers.addAction(MaintenanceOperations.NODE_DRAIN, call -> drain(handlers, call));
-        handlers.addAction(MaintenanceOperations.NODE_RESUME, call -> resume(handlers, call));
+        handlers.addAction(MaintenanceOperations.NODE_DRAIN, this::drain);
+        handlers.addAction(MaintenanceOperations.NODE_RESUME, this::resume);
     }
 
-    private void drain(Handlers handlers, Call call) throws IOException, CommandFailed {
+    private void drain(Call call) throws IOException, CommandFailed {
         DrainPlan plan = acceptedPlan();
         keeper.drain().set(call.author());
         keeper.drain().addStopped(plan.stop());
         boolean _ = keeper.reconcile();
         for (String name : plan.swap()) {
-            invoke(handlers, ControlOperations.SWAP, name, call);
+            invoke(ControlOperations.SWAP, name, call);
             call.step("%s: %s is primary now.".formatted(name, awaitSwitchover(name)));
         }
         for (String name : plan.stop()) {
-            invoke(handlers, ControlOperations.STOP, name, call);
+            invoke(ControlOperations.STOP, name, call);
             int seconds = Math.toIntExact(MOVE_TIMEOUT.toSeconds());
-            if (!states.await(name, state -> state.state() == ModuleState.STOP, seconds, call)) {
+            if (!context.states()
+                    .await(name, state -> state.state() == ModuleState.STOP, seconds, call)) {
                 throw new CommandFailed(Problem.Code.TIMEOUT, name + " has not stopped yet")
                         .advise("The reason: %s", "safekit log -m " + name);
             }
@@ -72,11 +65,10 @@ public record DrainHandlers(
     }
 
     /** A module's refusal does not always name the module, so this adds the command. */
-    private static void invoke(
-            Handlers handlers, Operation<Done> operation, String module, Call call)
+    private void invoke(Operation<Done> operation, String module, Call call)
             throws IOException, CommandFailed {
         try {
-            handlers.invoke(operation.arguments().with(Common.MODULE, module), call);
+            context.handlers().invoke(operation.arguments().with(Common.MODULE, module), call);
         } catch (CommandFailed e) {
             throw new CommandFailed(
                             e.problem().code(),
@@ -104,7 +96,7 @@ public record DrainHandlers(
 
     private DrainPlan plan() throws IOException {
         var all = new ArrayList<DrainPlan.Module>();
-        for (Member.ConfiguredModule each : local.now()) {
+        for (Member.ConfiguredModule each : context.local().now()) {
             Condition here = each.condition();
             if (here != null) {
                 all.add(
@@ -117,7 +109,7 @@ public record DrainHandlers(
 
     private List<DrainPlan.Peer> peers(String module) {
         var peers = new ArrayList<DrainPlan.Peer>();
-        for (MemberTable table : members.others()) {
+        for (MemberTable table : context.members().others()) {
             Condition condition = Condition.parse(table.conditions().getOrDefault(module, ""));
             if (condition != null) {
                 peers.add(
@@ -139,7 +131,7 @@ public record DrainHandlers(
     /** Waits until another node runs the application, and returns its name. */
     private String awaitSwitchover(String module) throws IOException, CommandFailed {
         long deadline = System.nanoTime() + MOVE_TIMEOUT.toNanos();
-        DisplayState here = states.of(module);
+        DisplayState here = context.states().of(module);
         while (here.state() != ModuleState.ALONE
                 && here.state() != ModuleState.STOP
                 && System.nanoTime() - deadline < 0) {
@@ -151,7 +143,7 @@ public record DrainHandlers(
                 }
             }
             LockSupport.parkNanos(POLL.toNanos());
-            here = states.of(module);
+            here = context.states().of(module);
         }
         throw new CommandFailed(
                         Problem.Code.FAILED,
@@ -159,14 +151,15 @@ public record DrainHandlers(
                 .advise("The reason: %s", "safekit why -m " + module);
     }
 
-    private void resume(Handlers handlers, Call call) throws IOException, CommandFailed {
+    private void resume(Call call) throws IOException, CommandFailed {
         if (!keeper.drain().isSet()) {
             call.step("This node is not drained.");
             return;
         }
         for (String name : keeper.drain().stopped()) {
-            if (modules.isConfigured(name) && states.of(name).state() == ModuleState.STOP) {
-                invoke(handlers, ControlOperations.START, name, call);
+            if (context.modules().isConfigured(name)
+                    && context.states().of(name).state() == ModuleState.STOP) {
+                invoke(ControlOperations.START, name, call);
                 call.step(name + ": started on this node.");
             }
         }

@@ -2,9 +2,7 @@ package safekit.node.admin.handler.control;
 
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
-import java.util.function.Supplier;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Problem.Code;
@@ -13,25 +11,15 @@ import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.diagnostics.status.Condition;
 import safekit.core.ha.farm.MemberTable;
-import safekit.node.admin.install.Modules;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handler;
-import safekit.node.admin.supervision.ModuleStates;
-import safekit.node.cluster.ClusterCommands;
 
 /**
  * Refuses an action if its module is no longer in the state that the caller has seen: {@code PRIM
  * Ready} for this node, or {@code node1=PRIM Ready,node2=SECOND} for several.
- *
- * @param others what the reachable nodes have last reported; they report each new state at once
  */
-public record ExpectedState(
-        Modules modules,
-        ModuleStates states,
-        ClusterCommands cluster,
-        Supplier<List<MemberTable>> others)
-        implements Handler.Action {
-
+public record ExpectedState(DaemonContext context) implements Handler.Action {
     /** Finds the state of the module on a node; an empty name means this node. */
     interface Lookup {
         DisplayState on(String node) throws IOException, CommandFailed;
@@ -78,13 +66,14 @@ public record ExpectedState(
     }
 
     private DisplayState current(String module, String node) throws IOException, CommandFailed {
-        if (node.isEmpty() || node.equals(cluster.required().ownNode())) {
-            return states.of(modules.required(module).name());
+        if (node.isEmpty() || node.equals(context.cluster().required().ownNode())) {
+            return context.states().of(context.modules().required(module).name());
         }
-        if (!cluster.required().config().nodes().contains(node)) {
+        if (!context.cluster().required().config().nodes().contains(node)) {
             throw new CommandFailed(Code.NOT_FOUND, "the cluster has no node " + node);
         }
-        for (MemberTable table : others.get()) {
+        // The other nodes report each new state at once.
+        for (MemberTable table : context.members().others()) {
             Condition condition = Condition.parse(table.conditions().getOrDefault(module, ""));
             if (table.confinfo().node().equals(node) && condition != null) {
                 return condition.state();

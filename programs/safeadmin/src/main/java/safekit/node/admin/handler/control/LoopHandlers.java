@@ -7,16 +7,15 @@ import safekit.api.control.LoopStatus;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.ha.failover.LoopCounter;
 import safekit.core.ha.failover.LoopLimit;
-import safekit.node.admin.install.Modules;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.supervision.ModuleReply;
-import safekit.node.admin.supervision.Supervisor;
 import safekit.node.home.ModuleHome;
 import safekit.node.store.KeptLoopCounter;
 
 /** Changes and checks a module's counter of automatic repairs, which {@code maxloop} limits. */
-public record LoopHandlers(Modules modules, Supervisor supervisor) {
+public record LoopHandlers(DaemonContext context) {
     /** The names are those of the request to a module process. */
     private enum Action {
         inc,
@@ -31,13 +30,15 @@ public record LoopHandlers(Modules modules, Supervisor supervisor) {
     }
 
     private LoopStatus run(Action action, Call call) throws IOException, CommandFailed {
-        ModuleHome module = modules.requiredActive(call.module());
-        ModuleConfig config = modules.active(module.name());
-        if (config != null && !supervisor.runs(module.name())) {
+        ModuleHome module = context.configured(call);
+        ModuleConfig config = context.modules().active(module.name());
+        if (config != null && !context.runs(module.name())) {
             return runOnStored(action, module, config.service().loopLimit());
         }
         ModuleReply reply =
-                supervisor.questions().call(module.name(), "loop", action.name(), call.author());
+                context.supervisor()
+                        .questions()
+                        .call(module.name(), "loop", action.name(), call.author());
         if (reply.code() != 0 && reply.errors().isEmpty()) {
             return new LoopStatus(true);
         }

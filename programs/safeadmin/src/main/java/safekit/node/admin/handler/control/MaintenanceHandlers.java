@@ -18,42 +18,25 @@ import safekit.api.control.OverlayDirectories;
 import safekit.core.ha.maintenance.Announcement;
 import safekit.core.ha.maintenance.Window;
 import safekit.linux.process.ProcessIdentity;
-import safekit.node.admin.install.Modules;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.maintenance.CommandRuns;
 import safekit.node.admin.maintenance.MaintenanceKeeper;
 import safekit.node.admin.maintenance.TimedOptions;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.admin.supervision.ModuleStates;
-import safekit.node.cluster.ClusterMembers;
 import safekit.node.home.ModuleHome;
 
 /** The commands {@code safekit maintenance} (docs/manual/maintenance.md). */
-public final class MaintenanceHandlers {
+public record MaintenanceHandlers(
+        DaemonContext context, MaintenanceKeeper keeper, CommandRuns runs) {
     private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration POLL = Duration.ofMillis(50);
-
-    private final Modules modules;
-    private final MaintenanceKeeper keeper;
-    private final ClusterMembers members;
-    private final CommandRuns runs;
-
-    public MaintenanceHandlers(
-            Modules modules,
-            ModuleStates states,
-            MaintenanceKeeper keeper,
-            ClusterMembers members) {
-        this.modules = modules;
-        this.keeper = keeper;
-        this.members = members;
-        runs = new CommandRuns(modules, states, keeper);
-    }
 
     public void register(Handlers handlers) {
         handlers.addAction(MaintenanceOperations.MAINTENANCE_ON, this::on);
         handlers.addAction(MaintenanceOperations.MAINTENANCE_OFF, this::off);
         handlers.add(MaintenanceOperations.MAINTENANCE_BEGIN, this::begin);
-        handlers.addAction(MaintenanceOperations.MAINTENANCE_END, call -> end(handlers, call));
+        handlers.addAction(MaintenanceOperations.MAINTENANCE_END, this::end);
         handlers.addAction(MaintenanceOperations.MAINTENANCE_RUN, _ -> refuseRun());
         for (Operation<?> operation :
                 List.of(
@@ -80,7 +63,7 @@ public final class MaintenanceHandlers {
     private void on(Call call) throws IOException, CommandFailed {
         long seconds = TimedOptions.seconds(call.get(MaintenanceOperations.DURATION));
         String reason = TimedOptions.reason(call.text(MaintenanceOperations.REASON));
-        ModuleHome module = modules.requiredActive(call.module());
+        ModuleHome module = context.configured(call);
         long now = System.currentTimeMillis();
         Window window =
                 keeper.change(module, old -> old.opened(now, seconds, call.author(), reason));
@@ -91,7 +74,7 @@ public final class MaintenanceHandlers {
     }
 
     private void off(Call call) throws IOException, CommandFailed {
-        ModuleHome module = modules.requiredActive(call.module());
+        ModuleHome module = context.configured(call);
         long now = System.currentTimeMillis();
         awaitOthers(
                 module.name(), keeper.change(module, old -> old.closed(now, call.author())), call);
@@ -103,11 +86,12 @@ public final class MaintenanceHandlers {
         keeper.requireApplied(module);
         long deadline = System.nanoTime() + CONFIRM_TIMEOUT.toNanos();
         List<String> behind = behind(module, window);
-        while ((!behind.isEmpty() || !members.isSettled()) && System.nanoTime() - deadline < 0) {
+        while ((!behind.isEmpty() || !context.members().isSettled())
+                && System.nanoTime() - deadline < 0) {
             LockSupport.parkNanos(POLL.toNanos());
             behind = behind(module, window);
         }
-        for (String node : members.silent().keySet()) {
+        for (String node : context.members().silent().keySet()) {
             call.warn("Note: %s is unreachable. It follows as soon as it is back.".formatted(node));
         }
         if (!behind.isEmpty()) {
@@ -141,16 +125,20 @@ public final class MaintenanceHandlers {
     }
 
     /** Restores every module, even if some fail. */
-    private void end(Handlers handlers, Call call) throws IOException, CommandFailed {
+    private void end(Call call) throws IOException, CommandFailed {
         ProcessIdentity owner = owner(call);
         boolean succeeded = call.get(MaintenanceOperations.EXIT_STATUS) == 0;
         var failures = new ArrayList<CommandFailed>();
-        for (String name : modules.configured()) {
-            ModuleHome module = modules.required(name);
+        for (String name : context.modules().configured()) {
+            ModuleHome module = context.modules().required(name);
             var restart = ControlOperations.RESTART.arguments().with(Common.MODULE, name);
             try {
                 if (runs.isOwnedBy(module, owner)) {
-                    runs.end(module, succeeded, () -> handlers.invoke(restart, call), call);
+                    runs.end(
+                            module,
+                            succeeded,
+                            () -> context.handlers().invoke(restart, call),
+                            call);
                 }
             } catch (CommandFailed e) {
                 failures.add(e);
@@ -179,11 +167,11 @@ public final class MaintenanceHandlers {
         List<String> named = call.find(MaintenanceOperations.MODULES);
         List<String> names =
                 named == null
-                        ? modules.configured()
+                        ? context.modules().configured()
                         : named.stream().map(String::strip).distinct().toList();
         var selected = new ArrayList<ModuleHome>();
         for (String name : names) {
-            selected.add(modules.requiredActive(name));
+            selected.add(context.modules().requiredActive(name));
         }
         return selected;
     }
@@ -191,10 +179,10 @@ public final class MaintenanceHandlers {
     /** While a command runs, the node must not get the application, lose it, or forget the run. */
     private void refuseDuringRun(Call call) throws IOException, CommandFailed {
         String name = call.module();
-        if (!modules.isConfigured(name)) {
+        if (!context.modules().isConfigured(name)) {
             return;
         }
-        String where = runs.isRunning(modules.requiredActive(name)) ? "this node" : "";
+        String where = runs.isRunning(context.modules().requiredActive(name)) ? "this node" : "";
         if (call.operation().equals(ControlOperations.SWAP)) {
             for (Map.Entry<String, Announcement> other : keeper.others(name).entrySet()) {
                 if (other.getValue().run() == Announcement.Run.RUNNING) {

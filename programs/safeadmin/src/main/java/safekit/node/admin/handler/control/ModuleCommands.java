@@ -7,13 +7,12 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.service.Mode;
 import safekit.core.ha.mirror.Command;
 import safekit.core.ha.mirror.ModuleCommand;
-import safekit.node.admin.install.Modules;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
-import safekit.node.admin.supervision.Supervisor;
 import safekit.node.order.ModuleCommandCodec;
 
 /** Sends commands such as stop and swap to the process of a module. */
-record ModuleCommands(Modules modules, Supervisor supervisor) {
+record ModuleCommands(DaemonContext context) {
     /** The command of a call, with its author for the module's log. */
     static ModuleCommand order(Command command, boolean fullsync, Call call) {
         return new ModuleCommand(
@@ -22,8 +21,8 @@ record ModuleCommands(Modules modules, Supervisor supervisor) {
 
     /** Returns when the module has accepted the command; fails with its reason if it refuses. */
     void send(ModuleCommand order, Call call) throws IOException, CommandFailed {
-        String module = modules.requiredActive(call.module()).name();
-        supervisor
+        String module = context.configured(call).name();
+        context.supervisor()
                 .questions()
                 .call(module, ModuleCommandCodec.request(order))
                 .accepted(call)
@@ -33,7 +32,7 @@ record ModuleCommands(Modules modules, Supervisor supervisor) {
 
     /** A running module would refuse such a command itself, but this one may be stopped. */
     void requireMirror(String module, String command) throws IOException, CommandFailed {
-        ModuleConfig config = modules.active(module);
+        ModuleConfig config = context.modules().active(module);
         if (config != null && config.mode() != Mode.MIRROR) {
             throw new CommandFailed(
                     Problem.Code.UNSUPPORTED, command + " is for mirror modules only");

@@ -1,8 +1,6 @@
 package safekit.node.admin.handler.control;
 
 import java.io.IOException;
-import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
@@ -14,21 +12,15 @@ import safekit.core.diagnostics.status.Condition.Copy;
 import safekit.core.diagnostics.status.Member;
 import safekit.core.ha.farm.MemberTable;
 import safekit.core.web.PrimRisk;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handler;
-import safekit.node.admin.supervision.ModuleSettings;
-import safekit.node.admin.table.LocalModules;
 
 /**
  * Refuses the {@code prim} of a network client if it could lose data and the client has not
  * accepted that.
- *
- * @param others what the reachable nodes have last reported
  */
-public record PrimAcceptance(
-        LocalModules local, ModuleSettings settings, Supplier<List<MemberTable>> others)
-        implements Handler.Action {
-
+public record PrimAcceptance(DaemonContext context) implements Handler.Action {
     @Override
     public void run(Call call) throws IOException, CommandFailed {
         if (!call.has(Common.REFUSE_DATA_LOSS)
@@ -41,7 +33,7 @@ public record PrimAcceptance(
         if (own == null || own.state().isReady()) {
             return;
         }
-        String peer = settings.peer(module);
+        String peer = context.settings().peer(module);
         Copy theirs = dataOf(peer, module);
         if (PrimRisk.canLoseData(own.copy(), theirs)) {
             throw DataLoss.notAccepted(call.operation(), "the changes that only " + peer + " has")
@@ -53,7 +45,7 @@ public record PrimAcceptance(
     }
 
     private @Nullable Condition mirror(String module) throws IOException {
-        for (Member.ConfiguredModule each : local.asMember("").modules()) {
+        for (Member.ConfiguredModule each : context.local().asMember("").modules()) {
             if (each.module().equals(module) && each.mode() == Mode.MIRROR) {
                 return each.condition();
             }
@@ -63,7 +55,7 @@ public record PrimAcceptance(
 
     /** Null if the node is unreachable, or its report cannot be read. */
     private @Nullable Copy dataOf(String node, String module) {
-        for (MemberTable table : others.get()) {
+        for (MemberTable table : context.members().others()) {
             if (table.confinfo().node().equals(node)) {
                 String report = table.conditions().get(module);
                 if (report == null) {

@@ -10,46 +10,16 @@ import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.ha.mirror.Command;
 import safekit.core.ha.mirror.ModuleCommand;
-import safekit.node.admin.install.Modules;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.DateArgument;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.admin.proxy.Records;
-import safekit.node.admin.supervision.BootStarts;
-import safekit.node.admin.supervision.ModuleStates;
 import safekit.node.admin.supervision.RunningModule;
 import safekit.node.admin.supervision.StartMark;
-import safekit.node.admin.supervision.Stops;
-import safekit.node.admin.supervision.Supervisor;
 import safekit.node.home.ModuleHome;
 
 /** Starts and restarts modules, and switches them over. */
-public final class StartHandlers {
-    private final Modules modules;
-    private final Supervisor supervisor;
-    private final BootStarts boots;
-    private final Stops stops;
-    private final Records records;
-    private final ModuleCommands commands;
-    private final StartDecision decision;
-    private final Transitions transitions;
-
-    public StartHandlers(
-            Modules modules,
-            Supervisor supervisor,
-            BootStarts boots,
-            Stops stops,
-            Transitions transitions) {
-        this.modules = modules;
-        this.supervisor = supervisor;
-        this.boots = boots;
-        this.stops = stops;
-        this.transitions = transitions;
-        records = transitions.records();
-        commands = new ModuleCommands(modules, supervisor);
-        decision = new StartDecision(supervisor, new ModuleStates(supervisor), records);
-    }
-
+public record StartHandlers(DaemonContext context) {
     public void register(Handlers handlers) {
         handlers.addAction(ControlOperations.START, call -> start(Command.start, call));
         handlers.addAction(ControlOperations.PRIM, this::prim);
@@ -92,20 +62,21 @@ public final class StartHandlers {
     private record Start(Command command, boolean fullsync, boolean discard, long since) {}
 
     private void start(Start start, Call call) throws IOException, CommandFailed {
-        ModuleHome module = modules.requiredActive(call.module());
+        ModuleHome module = context.configured(call);
         String name = module.name();
         Command command = start.command();
         if (command != Command.start) {
-            commands.requireMirror(name, command.name());
+            new ModuleCommands(context).requireMirror(name, command.name());
         }
-        stops.awaitEnd(name, command.name(), call);
-        transitions.begin(call).expect(DisplayState::isReady);
-        if (!supervisor.runs(name)) {
+        context.stops().awaitEnd(name, command.name(), call);
+        new Transition(context, call).expect(DisplayState::isReady);
+        if (!context.runs(name)) {
             launch(module, start, call);
         } else if (start.since() != 0 || start.discard()) {
             throw RunningModule.refusal(name, "is running");
         } else {
-            commands.send(ModuleCommands.order(command, start.fullsync(), call), call);
+            new ModuleCommands(context)
+                    .send(ModuleCommands.order(command, start.fullsync(), call), call);
         }
     }
 
@@ -113,27 +84,29 @@ public final class StartHandlers {
             throws IOException, CommandFailed {
         String name = module.name();
         Command command = start.command();
-        boolean startsAtBoot = boots.awaits(name);
-        stops.await(name, command.name(), () -> boots.prepare(name));
-        long lastLogLine = records.lastLine(name);
+        boolean startsAtBoot = context.boots().awaits(name);
+        context.stops().await(name, command.name(), () -> context.boots().prepare(name));
+        long lastLogLine = context.records().lastLine(name);
         var order =
                 new ModuleCommand(
                         command, start.fullsync(), "called by " + call.author(), false, "");
         try {
-            supervisor.start(name, order.withSince(start.since()).withDiscard(start.discard()));
+            context.supervisor()
+                    .start(name, order.withSince(start.since()).withDiscard(start.discard()));
         } catch (CommandFailed refused) {
-            if (startsAtBoot && command == Command.start && supervisor.runs(name)) {
+            if (startsAtBoot && command == Command.start && context.runs(name)) {
                 return; // The start at boot was waiting for the same thing, and came first.
             }
             throw refused;
         }
         StartMark.of(module).set();
+        var decision = new StartDecision(context, name, lastLogLine, call);
         if (command == Command.start) {
-            decision.awaitBegin(name, lastLogLine, call);
+            decision.awaitBegin();
             return;
         }
         try {
-            decision.await(name, command, lastLogLine, call);
+            decision.await(command);
         } catch (CommandFailed refused) {
             StartMark.of(module).clear();
             throw refused;
@@ -141,17 +114,17 @@ public final class StartHandlers {
     }
 
     private void restart(Command command, Call call) throws IOException, CommandFailed {
-        transitions.begin(call).expect(DisplayState::isReady);
-        commands.send(ModuleCommands.order(command, false, call), call);
+        new Transition(context, call).expect(DisplayState::isReady);
+        new ModuleCommands(context).send(ModuleCommands.order(command, false, call), call);
     }
 
     private void swap(Call call) throws IOException, CommandFailed {
         ModuleCommand order = ModuleCommands.order(Command.swap, false, call);
         boolean nosync = call.has(ControlOperations.NOSYNC);
-        String module = modules.requiredActive(call.module()).name();
-        boolean wasPrimary = new ModuleStates(supervisor).of(module).state().serves();
-        transitions.begin(call).expect(now -> isSwitchedOver(now, wasPrimary, nosync));
-        commands.send(nosync ? order.withoutSync() : order, call);
+        String module = context.configured(call).name();
+        boolean wasPrimary = context.states().of(module).state().serves();
+        new Transition(context, call).expect(now -> isSwitchedOver(now, wasPrimary, nosync));
+        new ModuleCommands(context).send(nosync ? order.withoutSync() : order, call);
     }
 
     private static boolean isSwitchedOver(DisplayState now, boolean wasPrimary, boolean nosync) {

@@ -6,42 +6,19 @@ import safekit.api.CommandFailed;
 import safekit.api.catalog.ControlOperations;
 import safekit.core.ha.mirror.Command;
 import safekit.core.protocol.local.LocalMessage.Request;
-import safekit.node.admin.install.Modules;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Threads;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.admin.supervision.BootStarts;
-import safekit.node.admin.supervision.ModuleStates;
 import safekit.node.admin.supervision.Shutdown;
 import safekit.node.admin.supervision.StartMark;
-import safekit.node.admin.supervision.Stops;
 import safekit.node.admin.supervision.SupervisedProcess;
-import safekit.node.admin.supervision.Supervisor;
 import safekit.node.home.ModuleHome;
 import safekit.node.order.ModuleCommandCodec;
 
 /** Stops modules on this node. */
-public final class StopHandlers {
-    private final Modules modules;
-    private final Supervisor supervisor;
-    private final BootStarts boots;
-    private final Stops stops;
-    private final ModuleCommands commands;
-    private final Transitions transitions;
-
-    public StopHandlers(
-            Modules modules,
-            Supervisor supervisor,
-            BootStarts boots,
-            Stops stops,
-            Transitions transitions) {
-        this.modules = modules;
-        this.supervisor = supervisor;
-        this.boots = boots;
-        this.stops = stops;
-        this.transitions = transitions;
-        commands = new ModuleCommands(modules, supervisor);
-    }
-
+public record StopHandlers(DaemonContext context) {
     public void register(Handlers handlers) {
         handlers.addAction(ControlOperations.STOP, this::stop);
         handlers.addAction(ControlOperations.FORCESTOP, this::forceStop);
@@ -49,24 +26,24 @@ public final class StopHandlers {
     }
 
     private void stop(Call call) throws IOException, CommandFailed {
-        ModuleHome module = modules.required(call.module());
+        ModuleHome module = context.installed(call);
         String name = module.name();
-        stops.ordered(name);
+        context.stops().ordered(name);
         if (!call.isAutomatic()) {
             StartMark.of(module).clear();
         }
-        boots.cancel(module);
-        if (supervisor.isStopped(name)) {
+        context.boots().cancel(module);
+        if (context.supervisor().isStopped(name)) {
             return;
         }
         // Look it up first: it may exit at once, and another command may start the next one.
-        SupervisedProcess process = supervisor.process(name);
-        Transitions.Transition transition = transitions.begin(call);
+        SupervisedProcess process = context.supervisor().process(name);
+        var transition = new Transition(context, call);
         try {
-            commands.send(ModuleCommands.order(Command.stop, false, call), call);
+            new ModuleCommands(context).send(ModuleCommands.order(Command.stop, false, call), call);
         } catch (IOException | CommandFailed e) {
             // If the process has died meanwhile, this also cancels its restart.
-            if (supervisor.isStopped(name)) {
+            if (context.supervisor().isStopped(name)) {
                 return;
             }
             throw e;
@@ -79,44 +56,41 @@ public final class StopHandlers {
 
     /** Asks the process to stop, and kills it if it does not exit in time. */
     private void forceStop(Call call) throws IOException, CommandFailed {
-        ModuleHome module = modules.required(call.module());
+        ModuleHome module = context.installed(call);
         String name = module.name();
-        stops.ordered(name);
+        context.stops().ordered(name);
         StartMark.of(module).clear();
-        boots.cancel(module);
-        if (supervisor.isStopped(name)) {
-            supervisor.hurry(name);
+        context.boots().cancel(module);
+        if (context.supervisor().isStopped(name)) {
+            context.supervisor().hurry(name);
             return;
         }
-        SupervisedProcess process = supervisor.process(name);
+        SupervisedProcess process = context.supervisor().process(name);
         if (process != null) {
             process.endsForGood(true);
         }
-        Duration timeout = supervisor.settings().patience(name);
+        Duration timeout = context.settings().patience(name);
         Request request =
                 ModuleCommandCodec.request(ModuleCommands.order(Command.forcestop, false, call));
-        try {
-            Thread.ofPlatform().daemon().start(() -> askToStop(name, request)).join(timeout);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Thread asking = Threads.start("forcestop of " + name, () -> askToStop(name, request));
+        Interrupts.run(() -> asking.join(timeout));
         int seconds = Math.toIntExact(Math.max(1, timeout.toSeconds()));
-        if (!new ModuleStates(supervisor).await(name, _ -> !supervisor.runs(name), seconds, call)) {
-            supervisor.killForGood(name);
+        if (!context.states().await(name, _ -> !context.runs(name), seconds, call)) {
+            context.supervisor().killForGood(name);
         }
     }
 
     private void askToStop(String module, Request request) {
         try {
-            supervisor.questions().ask(module, request, _ -> {});
+            context.supervisor().questions().ask(module, request, _ -> {});
         } catch (IOException noAnswer) {
-            supervisor.killForGood(module);
+            context.supervisor().killForGood(module);
         }
     }
 
     private void shutdown(Call call) throws IOException {
-        boots.cancelAll();
-        modules.configured().forEach(stops::ordered);
-        new Shutdown(supervisor).stopAll(call.author(), call::warn);
+        context.boots().cancelAll();
+        context.modules().configured().forEach(context.stops()::ordered);
+        new Shutdown(context.supervisor()).stopAll(call.author(), call::warn);
     }
 }

@@ -14,24 +14,15 @@ import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.service.Mode;
-import safekit.node.admin.install.Modules;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.admin.supervision.BootStarts;
 import safekit.node.admin.supervision.Endings;
-import safekit.node.admin.supervision.ModuleStates;
 import safekit.node.admin.supervision.StartMark;
-import safekit.node.admin.supervision.Supervisor;
 import safekit.node.home.ModuleHome;
 
 /** Waits for a state of a module. A wait fails when the state cannot be reached any more. */
-public record WaitHandlers(
-        Modules modules,
-        Supervisor supervisor,
-        BootStarts boots,
-        ModuleStates states,
-        Endings endings,
-        ResyncProgress resyncs) {
+public record WaitHandlers(DaemonContext context) {
     private static final Duration POLL = Duration.ofMillis(200);
 
     private static final DisplayState BLOCKED =
@@ -51,14 +42,14 @@ public record WaitHandlers(
     }
 
     private ReachedState waitStart(Call call) throws IOException, CommandFailed {
-        String name = modules.requiredActive(call.module()).name();
-        long limit = supervisor.settings().timeout(name).plus(Transitions.BLOCKED_MARGIN).toNanos();
+        String name = context.configured(call).name();
+        long limit = context.settings().timeout(name).plus(Transition.BLOCKED_MARGIN).toNanos();
         long[] lastUnblocked = {System.nanoTime()};
         return await(
                 call,
                 now -> {
                     if (now.state() == ModuleState.STOP && !isActive(name)) {
-                        throw endings.failure(name, "does not run");
+                        throw new Endings(context.records()).failure(name, "does not run");
                     }
                     if (!now.equals(BLOCKED)) {
                         lastUnblocked[0] = System.nanoTime();
@@ -72,10 +63,10 @@ public record WaitHandlers(
     }
 
     private ReachedState waitState(Call call) throws IOException, CommandFailed {
-        ModuleHome module = modules.requiredActive(call.module());
+        ModuleHome module = context.configured(call);
         String name = module.name();
         ModuleState wanted = ModuleState.valueOf(call.get(ControlOperations.STATE));
-        requirePossible(wanted, modules.active(name));
+        requirePossible(wanted, context.modules().active(name));
         var target =
                 new DisplayState(
                         wanted, wanted == ModuleState.STOP ? Substate.NotReady : Substate.Ready);
@@ -87,7 +78,7 @@ public record WaitHandlers(
                 now -> {
                     boolean active = isActive(name);
                     if (!active && hasRun[0] && wanted != ModuleState.STOP) {
-                        throw endings.failure(name, "does not run any more");
+                        throw new Endings(context.records()).failure(name, "does not run any more");
                     }
                     hasRun[0] |= active;
                     return now.equals(target);
@@ -111,16 +102,16 @@ public record WaitHandlers(
 
     /** Whether a process of the module runs, or will start by itself. */
     private boolean isActive(String module) {
-        return supervisor.running().contains(module) || boots.awaits(module);
+        return context.supervisor().running().contains(module) || context.boots().awaits(module);
     }
 
     private ReachedState await(Call call, Goal goal) throws IOException, CommandFailed {
-        String name = modules.requiredActive(call.module()).name();
+        String name = context.configured(call).name();
         int seconds = call.get(ControlOperations.TIMEOUT);
         long begun = System.nanoTime();
-        ResyncProgress.Tracker resync = resyncs.track(name, call);
+        var resync = new ResyncProgress(context, call);
         while (!call.isAbandoned()) {
-            DisplayState now = states.of(name);
+            DisplayState now = context.states().of(name);
             if (goal.isReached(now)) {
                 return new ReachedState(name, now.state(), now.substate());
             }

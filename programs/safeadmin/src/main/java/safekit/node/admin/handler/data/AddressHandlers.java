@@ -6,10 +6,9 @@ import safekit.api.catalog.FarmOperations;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.address.VirtualIp;
 import safekit.node.address.VirtualAddresses;
-import safekit.node.admin.install.Modules;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.admin.supervision.Supervisor;
 import safekit.node.home.ModuleHome;
 
 /**
@@ -17,28 +16,33 @@ import safekit.node.home.ModuleHome;
  * an administrator runs the application by hand. The module's next process removes addresses that
  * are left over.
  */
-public record AddressHandlers(Modules modules, Supervisor supervisor) {
-
+public record AddressHandlers(DaemonContext context) {
     public void register(Handlers handlers) {
         handlers.addAction(FarmOperations.VIP_SET, this::set);
         handlers.addAction(FarmOperations.VIP_REMOVE, this::remove);
     }
 
     private void set(Call call) throws IOException, CommandFailed {
-        ModuleHome module = modules.requiredActive(call.module());
-        ModuleConfig config = modules.active(module.name());
+        ModuleHome module = context.configured(call);
+        ModuleConfig config = context.modules().active(module.name());
         VirtualIp vip = config == null ? null : config.vip();
         if (vip != null) {
-            supervisor.whileStopped(
-                    module.name(),
-                    () -> VirtualAddresses.byHand(module, vip, line -> call.step(line.text())));
+            context.supervisor()
+                    .whileStopped(
+                            module.name(),
+                            () ->
+                                    VirtualAddresses.byHand(
+                                            module, vip, line -> call.step(line.text())));
         }
     }
 
     private void remove(Call call) throws IOException, CommandFailed {
-        ModuleHome module = modules.requiredActive(call.module());
-        supervisor.whileStopped(
-                module.name(),
-                () -> VirtualAddresses.removeAll(module, modules.active(module.name())));
+        ModuleHome module = context.configured(call);
+        context.supervisor()
+                .whileStopped(
+                        module.name(),
+                        () ->
+                                VirtualAddresses.removeAll(
+                                        module, context.modules().active(module.name())));
     }
 }

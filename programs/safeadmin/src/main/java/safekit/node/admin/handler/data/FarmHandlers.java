@@ -10,14 +10,12 @@ import safekit.api.catalog.FarmOperations;
 import safekit.api.data.FarmShares;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.service.Mode;
-import safekit.node.admin.install.Modules;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.admin.supervision.Supervisor;
 
 /** Shows how the clients of a farm are divided, and lets scripts accept or reject them. */
-public record FarmHandlers(Modules modules, Supervisor supervisor) {
-
+public record FarmHandlers(DaemonContext context) {
     public void register(Handlers handlers) {
         handlers.add(FarmOperations.VIP_LIST, this::list);
         handlers.addAction(FarmOperations.VIP_GROUPS, this::setGroups);
@@ -29,7 +27,7 @@ public record FarmHandlers(Modules modules, Supervisor supervisor) {
         }
         var shares = new ArrayList<FarmShares.Share>();
         var failures = new ArrayList<FarmShares.Failure>();
-        for (String module : supervisor.running()) {
+        for (String module : context.supervisor().running()) {
             try {
                 if (isFarm(module)) {
                     shares.addAll(shares(module, call));
@@ -43,25 +41,21 @@ public record FarmHandlers(Modules modules, Supervisor supervisor) {
 
     private List<FarmShares.Share> shares(String module, Call call)
             throws IOException, CommandFailed {
-        return ShareTable.parse(
-                module, supervisor.questions().call(module, "balance").accepted(call));
+        return ShareTable.parse(module, context.askModule(call, module, "balance"));
     }
 
     private void setGroups(Call call) throws IOException, CommandFailed {
-        String _ =
-                supervisor
-                        .questions()
-                        .call(
-                                requireFarm(call.module()),
-                                "groups",
-                                call.get(FarmOperations.FIRST),
-                                call.get(FarmOperations.SECOND),
-                                call.get(FarmOperations.THIRD))
-                        .accepted(call);
+        context.askModule(
+                call,
+                requireFarm(call.module()),
+                "groups",
+                call.get(FarmOperations.FIRST),
+                call.get(FarmOperations.SECOND),
+                call.get(FarmOperations.THIRD));
     }
 
     private String requireFarm(String module) throws IOException, CommandFailed {
-        String name = modules.requiredActive(module).name();
+        String name = context.modules().requiredActive(module).name();
         if (!isFarm(name)) {
             throw new CommandFailed(Problem.Code.UNSUPPORTED, "the module " + name + " is no farm")
                     .because("its traffic is not shared");
@@ -70,7 +64,7 @@ public record FarmHandlers(Modules modules, Supervisor supervisor) {
     }
 
     private boolean isFarm(String module) throws IOException {
-        ModuleConfig config = modules.active(module);
+        ModuleConfig config = context.modules().active(module);
         return config != null && config.mode() == Mode.FARM;
     }
 }

@@ -23,11 +23,9 @@ import safekit.core.diagnostics.status.QuarantineProblems;
 import safekit.core.replication.quarantine.Manifest;
 import safekit.core.replication.quarantine.ManifestLine;
 import safekit.core.replication.quarantine.QuarantineReason;
-import safekit.node.admin.install.Modules;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.admin.supervision.Supervisor;
-import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 import safekit.replication.quarantine.Quarantines;
 import safekit.replication.quarantine.Restorer;
@@ -36,7 +34,7 @@ import safekit.replication.quarantine.Restorer;
  * Manages quarantines. A quarantine holds files of this node that a resync replaced and the other
  * node never had (docs/decisions/017-quarantine.md).
  */
-public record QuarantineHandlers(Home home, Modules modules, Supervisor supervisor) {
+public record QuarantineHandlers(DaemonContext context) {
     private static final String ALL = "all";
 
     public void register(Handlers handlers) {
@@ -45,13 +43,14 @@ public record QuarantineHandlers(Home home, Modules modules, Supervisor supervis
         handlers.add(QuarantineOperations.RESTORE, this::restore);
         handlers.addAction(QuarantineOperations.ACKNOWLEDGE, this::acknowledge);
         handlers.addAction(QuarantineOperations.PURGE, this::purge);
+        context.board().addSource("the quarantines", this::problems);
     }
 
     /** What status reports about the quarantines that nobody has acknowledged. */
-    public List<Problem> problems() throws IOException {
+    private List<Problem> problems() throws IOException {
         var problems = new ArrayList<Problem>();
-        for (String module : modules.installed().keySet()) {
-            var all = new Quarantines(home.module(module).quarantine());
+        for (String module : context.modules().installed().keySet()) {
+            var all = new Quarantines(context.home().module(module).quarantine());
             var open = new TreeMap<String, QuarantineReason>();
             for (String id : all.ids()) {
                 if (!all.isAcknowledged(id)) {
@@ -79,7 +78,7 @@ public record QuarantineHandlers(Home home, Modules modules, Supervisor supervis
     }
 
     private Quarantines of(Call call) throws IOException, CommandFailed {
-        return new Quarantines(modules.required(call.module()).quarantine());
+        return new Quarantines(context.installed(call).quarantine());
     }
 
     private QuarantineList list(Call call) throws IOException, CommandFailed {
@@ -175,7 +174,7 @@ public record QuarantineHandlers(Home home, Modules modules, Supervisor supervis
     /** Only root can reach it. A copy must not fill SAFEVAR, which running modules write to. */
     private Path defaultDirectory(String module, String id, long bytes)
             throws IOException, CommandFailed {
-        Path parent = Files.createDirectories(home.var().resolve("restored"));
+        Path parent = Files.createDirectories(context.home().var().resolve("restored"));
         Files.setPosixFilePermissions(parent, PosixFilePermissions.fromString("rwx------"));
         if (bytes > Files.getFileStore(parent).getUsableSpace() / 2) {
             throw new CommandFailed(
@@ -203,8 +202,8 @@ public record QuarantineHandlers(Home home, Modules modules, Supervisor supervis
     }
 
     private void refuseReplicated(Path to) throws IOException, CommandFailed {
-        for (String name : modules.configured()) {
-            ModuleConfig config = modules.active(name);
+        for (String name : context.modules().configured()) {
+            ModuleConfig config = context.modules().active(name);
             List<ReplicatedDirectory> directories =
                     config == null ? List.of() : config.directories();
             for (ReplicatedDirectory each : directories) {
@@ -220,7 +219,7 @@ public record QuarantineHandlers(Home home, Modules modules, Supervisor supervis
     }
 
     private void purge(Call call) throws IOException, CommandFailed {
-        ModuleHome module = modules.required(call.module());
+        ModuleHome module = context.installed(call);
         Quarantines all = of(call);
         boolean every = call.text(QuarantineOperations.IDS).equals(ALL);
         List<String> ids = every ? all.ids() : List.of(existingId(all, call));
@@ -231,7 +230,7 @@ public record QuarantineHandlers(Home home, Modules modules, Supervisor supervis
                     .advise("%s", "safekit quarantine purge all yes -m " + module.name());
         }
         for (String id : ids) {
-            if (supervisor.runs(module.name()) && !all.complete(id)) {
+            if (context.runs(module.name()) && !all.complete(id)) {
                 throw new CommandFailed(
                                 Code.CONFLICT,
                                 "the quarantine %s may still be filled".formatted(id))

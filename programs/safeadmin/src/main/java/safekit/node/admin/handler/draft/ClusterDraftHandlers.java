@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import safekit.api.CommandFailed;
 import safekit.api.catalog.DraftOperations;
 import safekit.api.cluster.ClusterImpact;
@@ -18,8 +17,7 @@ import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.cluster.ClusterReader;
 import safekit.core.config.module.address.LocalAddress;
 import safekit.core.config.xml.XmlBytes;
-import safekit.node.admin.configure.Services;
-import safekit.node.admin.link.NodeClient;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.link.Prober;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
@@ -30,7 +28,7 @@ import safekit.node.cluster.OwnNode;
 import safekit.node.setup.ActiveConfig;
 
 /** Helps to write a cluster.xml: checks a text that need not be saved, and looks at addresses. */
-public record ClusterDraftHandlers(Services services, NodeClient query) {
+public record ClusterDraftHandlers(DaemonContext context) {
     private static final String FILE = "cluster.xml";
 
     public void register(Handlers handlers) {
@@ -48,18 +46,18 @@ public record ClusterDraftHandlers(Services services, NodeClient query) {
                         Prober.probe(
                                 call.get(DraftOperations.ADDRESS),
                                 call.text(DraftOperations.CODE),
-                                services.cluster().current()));
+                                context.cluster().current()));
     }
 
     private byte[] content(Call call) throws IOException, CommandFailed {
-        return Drafts.content(call, services.home().cluster().resolve(FILE));
+        return Drafts.content(call, context.home().cluster().resolve(FILE));
     }
 
     private ClusterImpact impact(Call call) throws IOException, CommandFailed {
         byte[] content = content(call);
         Parsed<ClusterConfig> parsed = ClusterChecks.read(FILE, content, true);
         Validation validation = Validation.of(FILE, parsed.findings());
-        Cluster now = services.cluster().current();
+        Cluster now = context.cluster().current();
         if (now == null || !parsed.isUsable()) {
             var added = new ArrayList<String>();
             if (parsed.isUsable()) {
@@ -73,27 +71,14 @@ public record ClusterDraftHandlers(Services services, NodeClient query) {
                 DraftOperations.CLUSTER_IMPACT_HERE
                         .arguments()
                         .with(DraftOperations.CONTENT, content);
+        List<String> nodes = now.config().nodes();
         var answers =
-                now.config().nodes().stream()
-                        .map(
-                                node ->
-                                        Drafts.ask(
-                                                query,
-                                                node,
-                                                question,
-                                                call,
-                                                ClusterImpact.Node::unknown))
-                        .toList();
+                Drafts.askAll(context.client(), nodes, question, call, ClusterImpact.Node::unknown);
         ClusterChange change = ClusterChange.of(now.config(), parsed.usable());
         var renamed = new TreeMap<String, String>();
-        change.staying()
-                .forEach(
-                        (name, former) -> {
-                            if (!name.equals(former)) {
-                                renamed.put(former, name);
-                            }
-                        });
-        var applied = services.cluster().confinfo();
+        change.staying().forEach((name, former) -> renamed.put(former, name));
+        renamed.entrySet().removeIf(each -> each.getKey().equals(each.getValue()));
+        var applied = context.cluster().confinfo();
         return new ClusterImpact(
                 validation,
                 ClusterPreview.refusal(now, parsed.usable()),
@@ -101,12 +86,12 @@ public record ClusterDraftHandlers(Services services, NodeClient query) {
                 change.coming(),
                 renamed,
                 change.leaving(),
-                answers.stream().map(CompletableFuture::join).toList());
+                answers.get());
     }
 
     /** A failure is part of the result, so that the asking node can show it. */
     private ClusterImpact.Node impactHere(Call call) throws CommandFailed {
-        Cluster now = services.cluster().required();
+        Cluster now = context.cluster().required();
         String text = XmlBytes.decode(FILE, call.get(DraftOperations.CONTENT)).value();
         Parsed<ClusterConfig> next = ClusterReader.read(FILE, text == null ? "" : text);
         if (!next.isUsable()) {
@@ -115,9 +100,9 @@ public record ClusterDraftHandlers(Services services, NodeClient query) {
         }
         try {
             return ClusterPreview.here(
-                    services.home(),
-                    services.modules(),
-                    services.supervisor().running(),
+                    context.home(),
+                    context.modules(),
+                    context.supervisor().running(),
                     now,
                     next.usable());
         } catch (IOException failed) {
@@ -136,7 +121,7 @@ public record ClusterDraftHandlers(Services services, NodeClient query) {
                                 own.interfaceName(), own.address().toString(), own.prefixLength()));
             }
         }
-        Cluster cluster = services.cluster().current();
+        Cluster cluster = context.cluster().current();
         return new NodeAddresses(
                 OwnNode.shortName(), cluster == null ? null : cluster.ownNode(), addresses);
     }

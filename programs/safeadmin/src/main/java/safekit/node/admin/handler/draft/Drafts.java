@@ -3,18 +3,16 @@ package safekit.node.admin.handler.draft;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
+import java.util.List;
+import java.util.function.Supplier;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
-import safekit.api.Common;
 import safekit.api.Problem.Code;
 import safekit.api.Result;
 import safekit.api.catalog.DraftOperations;
-import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.node.admin.install.EditableFiles;
 import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Call;
-import safekit.node.admin.operation.Json;
 
 /** Reads the text that a request is about, and asks other nodes about it. */
 final class Drafts {
@@ -23,6 +21,12 @@ final class Drafts {
     /** Makes the result for a node that gave none. */
     interface Unknown<R> {
         R of(String node, boolean reachable, String why);
+
+        default R ofFailure(String node, Exception e) {
+            return e instanceof CommandFailed failed
+                    ? of(node, failed.problem().code() == Code.FAILED, failed.sentence())
+                    : of(node, false, "%s has not answered: %s".formatted(node, e.getMessage()));
+        }
     }
 
     private Drafts() {}
@@ -41,26 +45,13 @@ final class Drafts {
         return content;
     }
 
-    /** Starts to ask a node, so that several can be asked at once. */
-    static <R extends Record & Result> CompletableFuture<R> ask(
-            NodeClient query, String node, Arguments<R> question, Call call, Unknown<R> unknown) {
-        Request request = call.request(question.with(Common.OUTPUT, "json"));
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    try {
-                        return Json.read(
-                                question.operation().resultType(),
-                                query.ask(node, request, TIMEOUT));
-                    } catch (IOException lost) {
-                        return unknown.of(
-                                node,
-                                false,
-                                "%s has not answered: %s".formatted(node, lost.getMessage()));
-                    } catch (CommandFailed failed) {
-                        return unknown.of(
-                                node, failed.problem().code() == Code.FAILED, failed.sentence());
-                    }
-                },
-                Thread.ofPlatform().name("impact on " + node).daemon()::start);
+    /** See {@link NodeClient#askAll}. */
+    static <R extends Record & Result> Supplier<List<R>> askAll(
+            NodeClient client,
+            List<String> nodes,
+            Arguments<R> question,
+            Call call,
+            Unknown<R> unknown) {
+        return client.askAll(nodes, question, call::request, TIMEOUT, unknown::ofFailure);
     }
 }

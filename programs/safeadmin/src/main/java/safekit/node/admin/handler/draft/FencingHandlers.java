@@ -13,7 +13,7 @@ import safekit.core.config.Parsed;
 import safekit.core.config.module.ModuleReader;
 import safekit.core.config.module.network.Fencing;
 import safekit.core.config.xml.XmlBytes;
-import safekit.node.admin.configure.Services;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.install.FenceDevices;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.operation.Call;
@@ -23,7 +23,7 @@ import safekit.node.fencing.FenceDevice;
 import safekit.node.fencing.SecretFile;
 
 /** Prepares and tests fence devices before their configuration is applied. */
-public record FencingHandlers(Services services) {
+public record FencingHandlers(DaemonContext context) {
     private static final String FILE = "userconfig.xml";
 
     /** Outside SAFE and SAFEVAR, whose files are copied into packages and snapshots. */
@@ -70,10 +70,10 @@ public record FencingHandlers(Services services) {
 
     /** The module need not be installed on this node if the request has the text. */
     private void test(Call call) throws IOException, CommandFailed {
-        Path edited = services.home().module(Modules.valid(call.module())).userconfig();
+        Path edited = context.home().module(Modules.valid(call.module())).userconfig();
         String xml = usable(XmlBytes.decode(FILE, Drafts.content(call, edited)), call);
         Fencing fencing = usable(ModuleReader.read(FILE, xml, call.environment()), call).fencing();
-        String own = services.cluster().required().ownNode();
+        String own = context.cluster().required().ownNode();
         List<String> peers =
                 fencing == null
                         ? List.of()

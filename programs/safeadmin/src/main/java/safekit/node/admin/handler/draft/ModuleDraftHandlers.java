@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
@@ -31,6 +30,7 @@ import safekit.core.config.module.StaticChanges;
 import safekit.core.diagnostics.problem.Language;
 import safekit.node.admin.configure.ChangeTrial;
 import safekit.node.admin.configure.Services;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.install.CheckedConfiguration;
 import safekit.node.admin.install.Configuration;
 import safekit.node.admin.install.Delivery;
@@ -38,10 +38,8 @@ import safekit.node.admin.install.EditableFiles;
 import safekit.node.admin.install.ModuleContexts;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.link.NodeNames;
-import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.admin.supervision.ModuleStates;
 import safekit.node.admin.supervision.RunningModule;
 import safekit.node.cluster.Cluster;
 import safekit.node.home.ModuleHome;
@@ -51,7 +49,7 @@ import safekit.node.store.UserSetting;
 /**
  * Checks a userconfig.xml that need not be saved, and predicts what applying it would interrupt.
  */
-public record ModuleDraftHandlers(Services services, ModuleStates states, NodeClient query) {
+public record ModuleDraftHandlers(DaemonContext context, Services services) {
     private static final String FILE = "userconfig.xml";
 
     public void register(Handlers handlers) {
@@ -64,13 +62,13 @@ public record ModuleDraftHandlers(Services services, ModuleStates states, NodeCl
     }
 
     private byte[] content(Call call) throws IOException, CommandFailed {
-        return Drafts.content(call, services.modules().required(call.module()).userconfig());
+        return Drafts.content(call, context.installed(call).userconfig());
     }
 
     private DraftScripts scripts(Call call) throws IOException, CommandFailed {
         return DraftScripts.of(
-                services.home(),
-                services.modules().required(call.module()),
+                context.home(),
+                context.installed(call),
                 Objects.requireNonNullElse(call.find(DraftOperations.SCRIPTS), List.of()));
     }
 
@@ -92,7 +90,7 @@ public record ModuleDraftHandlers(Services services, ModuleStates states, NodeCl
 
     private CheckedConfiguration check(Call call, byte[] content, DraftScripts scripts)
             throws IOException, CommandFailed {
-        int id = services.modules().id(services.modules().required(call.module()));
+        int id = context.modules().id(context.installed(call));
         CheckedConfiguration checked = check(call, content, id, scripts.directory());
         return new CheckedConfiguration(
                 checked.config(), checked.findings().stream().map(scripts::asSaved).toList());
@@ -100,18 +98,18 @@ public record ModuleDraftHandlers(Services services, ModuleStates states, NodeCl
 
     private CheckedConfiguration check(Call call, byte[] content, int id, @Nullable Path scripts)
             throws IOException, CommandFailed {
-        Cluster cluster = services.cluster().required();
-        ModuleContext context =
+        Cluster cluster = context.cluster().required();
+        ModuleContext surroundings =
                 ModuleContexts.of(
-                        services.home(),
-                        services.modules(),
+                        context.home(),
+                        context.modules(),
                         call.module(),
                         id,
                         cluster.config(),
                         cluster.ownNode());
         CheckedConfiguration checked =
                 CheckedConfiguration.draft(
-                        services.home(), context, FILE, content, scripts, call.environment());
+                        context.home(), surroundings, FILE, content, scripts, call.environment());
         ModuleConfig config = checked.config();
         if (config == null) {
             return checked;
@@ -129,7 +127,7 @@ public record ModuleDraftHandlers(Services services, ModuleStates states, NodeCl
             throws IOException, CommandFailed {
         List<Finding> findings = checked.findings();
         if (call.caller().isWebUser()) {
-            ModuleHome module = services.modules().required(call.module());
+            ModuleHome module = context.installed(call);
             findings = Configuration.undefinedVariables(module).asErrors(findings);
         }
         return Validation.of(FILE, findings);
@@ -149,31 +147,24 @@ public record ModuleDraftHandlers(Services services, ModuleStates states, NodeCl
         if (next == null || !validation.valid()) {
             return new ModuleImpact(validation, List.of());
         }
-        ModuleHome module = services.modules().required(call.module());
+        ModuleHome module = context.installed(call);
         String key = keySignature(call, module);
         boolean starts = ChangeTrial.changesStartScripts(module, scripts.directory());
         var question =
                 question(call, module, content, key).with(DraftOperations.START_SCRIPTS, starts);
-        String own = services.cluster().required().ownNode();
+        String own = context.cluster().required().ownNode();
         List<String> nodes = nodes(call, module);
-        var local = new CompletableFuture<ModuleImpact.Node>();
-        var answers = new ArrayList<CompletableFuture<ModuleImpact.Node>>();
-        for (String node : nodes) {
-            answers.add(
-                    node.equals(own)
-                            ? local
-                            : Drafts.ask(query, node, question, call, ModuleImpact.Node::unknown));
+        List<String> others = nodes.stream().filter(node -> !node.equals(own)).toList();
+        var answers =
+                Drafts.askAll(context.client(), others, question, call, ModuleImpact.Node::unknown);
+        if (!nodes.contains(own)) {
+            return new ModuleImpact(validation, answers.get());
         }
-        if (nodes.contains(own)) {
-            local.complete(
-                    here(
-                            module,
-                            next,
-                            key,
-                            ConfigFinding.of(
-                                    trial(call, next, starts).checkers(scripts.directory()))));
-        }
-        return new ModuleImpact(validation, answers.stream().map(CompletableFuture::join).toList());
+        List<Finding> failed = trial(call, next, starts).checkers(scripts.directory());
+        ModuleImpact.Node local = here(module, next, key, ConfigFinding.of(failed));
+        var all = new ArrayList<>(answers.get());
+        all.add(nodes.indexOf(own), local);
+        return new ModuleImpact(validation, all);
     }
 
     private Arguments<ModuleImpact.Node> question(
@@ -189,12 +180,12 @@ public record ModuleDraftHandlers(Services services, ModuleStates states, NodeCl
                 .arguments()
                 .with(Common.MODULE, module.name())
                 .with(DraftOperations.CONTENT, content)
-                .with(DraftOperations.MODULE_ID, services.modules().id(module))
+                .with(DraftOperations.MODULE_ID, context.modules().id(module))
                 .with(DraftOperations.KEY_SIGNATURE, key)
                 .with(DraftOperations.LANGUAGE, call.get(DraftOperations.LANGUAGE))
                 .with(
                         DraftOperations.SIGNATURE,
-                        asSaved ? new Delivery(services.modules(), module).edited() : null);
+                        asSaved ? new Delivery(context.modules(), module).edited() : null);
     }
 
     /** Empty without a key. A key that does not exist yet differs from every signature. */
@@ -211,13 +202,13 @@ public record ModuleDraftHandlers(Services services, ModuleStates states, NodeCl
         List<String> pair = KeptPair.read(module).nodes();
         return named.equals("*") && !pair.isEmpty()
                 ? pair
-                : NodeNames.parse(named, services.cluster().required().config());
+                : NodeNames.parse(named, context.cluster().required().config());
     }
 
     /** A failure is part of the result, so that the asking node can show it. */
     private ModuleImpact.Node impactOfOtherNode(Call call) throws CommandFailed {
-        ModuleHome module = services.home().module(Modules.valid(call.module()));
-        Modules modules = services.modules();
+        ModuleHome module = context.home().module(Modules.valid(call.module()));
+        Modules modules = context.modules();
         try {
             int id =
                     modules.isConfigured(module.name())
@@ -244,7 +235,7 @@ public record ModuleDraftHandlers(Services services, ModuleStates states, NodeCl
                     ConfigFinding.of(checked.with(failed).findings()));
         } catch (IOException failed) {
             return ModuleImpact.Node.unknown(
-                    services.cluster().required().ownNode(),
+                    context.cluster().required().ownNode(),
                     true,
                     String.valueOf(failed.getMessage()));
         }
@@ -260,10 +251,10 @@ public record ModuleDraftHandlers(Services services, ModuleStates states, NodeCl
     private ModuleImpact.Node here(
             ModuleHome module, ModuleConfig next, String key, List<ConfigFinding> findings)
             throws IOException, CommandFailed {
-        ModuleConfig before = services.modules().readable(module.name());
-        if (before == null || !services.supervisor().runs(module.name())) {
+        ModuleConfig before = context.modules().readable(module.name());
+        if (before == null || !context.runs(module.name())) {
             Effect effect =
-                    services.modules().isConfigured(module.name()) ? Effect.STOPPED : Effect.NEW;
+                    context.modules().isConfigured(module.name()) ? Effect.STOPPED : Effect.NEW;
             return node(module, new Verdict(effect, List.of()), List.of(), findings);
         }
         boolean keyChanges = !key.equals(Configuration.keySignature(module.active()));
@@ -272,7 +263,7 @@ public record ModuleDraftHandlers(Services services, ModuleStates states, NodeCl
         StaticChanges.between(before, next).forEach(each -> changes.add(Change.of(each, false)));
         return node(
                 module,
-                whileRunning(states.of(module.name()), before, next, keyChanges),
+                whileRunning(context.states().of(module.name()), before, next, keyChanges),
                 changes,
                 findings);
     }
@@ -299,9 +290,9 @@ public record ModuleDraftHandlers(Services services, ModuleStates states, NodeCl
             throws IOException, CommandFailed {
         String name = module.name();
         return new ModuleImpact.Node(
-                services.cluster().required().ownNode(),
+                context.cluster().required().ownNode(),
                 true,
-                services.modules().isConfigured(name) ? states.of(name).toString() : null,
+                context.modules().isConfigured(name) ? context.states().of(name).toString() : null,
                 verdict.effect(),
                 verdict.reasons(),
                 changes.stream().filter(Change::live).map(Change::text).toList(),

@@ -13,38 +13,34 @@ import safekit.core.diagnostics.problem.Problem;
 import safekit.core.diagnostics.problem.ProblemCode;
 import safekit.core.diagnostics.problem.Severity;
 import safekit.core.diagnostics.status.Acknowledgement;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.maintenance.MaintenanceKeeper;
 import safekit.node.admin.maintenance.TimedOptions;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.problem.ProblemBoard;
 import safekit.node.problem.ProblemFile;
 import safekit.node.store.Dates;
 
 /** {@code safekit acknowledge} and {@code unacknowledge} (docs/manual/status.md). */
-public final class AcknowledgeHandlers {
+public record AcknowledgeHandlers(DaemonContext context, StatusHandlers status) {
     /** They share the space for problems in each message to the other nodes. */
     private static final int MAX_ACKNOWLEDGEMENTS = 10;
-
-    private final StatusHandlers status;
-    private final ProblemBoard board;
-    private final ProblemFile file;
-
-    public AcknowledgeHandlers(StatusHandlers status, ProblemBoard board) {
-        this.status = status;
-        this.board = board;
-        file = new ProblemFile(status.home().var().resolve("acknowledgements"));
-    }
 
     public void register(Handlers handlers) {
         handlers.addAction(MonitoringOperations.ACKNOWLEDGE, this::acknowledge);
         handlers.addAction(MonitoringOperations.UNACKNOWLEDGE, this::withdraw);
-        board.addSource("the acknowledgements", this::current);
+        context.board().addSource("the acknowledgements", this::current);
+    }
+
+    private ProblemFile file() {
+        return new ProblemFile(context.home().var().resolve("acknowledgements"));
     }
 
     private List<Problem> current() throws IOException {
         long now = Dates.now().getEpochSecond();
-        return file.read().stream().filter(each -> !Acknowledgement.hasExpired(each, now)).toList();
+        return file().read().stream()
+                .filter(each -> !Acknowledgement.hasExpired(each, now))
+                .toList();
     }
 
     private synchronized void acknowledge(Call call) throws IOException, CommandFailed {
@@ -125,8 +121,8 @@ public final class AcknowledgeHandlers {
     }
 
     private void store(List<Problem> notices) throws IOException {
-        file.write(notices);
-        board.refresh();
+        file().write(notices);
+        context.board().refresh();
     }
 
     private static ProblemCode code(Call call) throws CommandFailed {

@@ -12,35 +12,30 @@ import safekit.api.web.WebSettings;
 import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.ha.farm.MemberTable;
-import safekit.node.admin.install.Modules;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.admin.table.KnownNodes;
 import safekit.node.cluster.Cluster;
-import safekit.node.cluster.ClusterCommands;
 import safekit.node.web.PublicPages;
 
 /** Describes the applied configuration. It asks neither a module process nor another node. */
-public record LayoutHandlers(
-        Modules modules,
-        ClusterCommands cluster,
-        KnownNodes nodes,
-        Supplier<WebSettings> webSettings) {
-
+public record LayoutHandlers(DaemonContext context, Supplier<WebSettings> webSettings) {
     public void register(Handlers handlers) {
         handlers.add(MonitoringOperations.LAYOUT, _ -> layout());
     }
 
     private Layout layout() throws IOException, CommandFailed {
-        Cluster applied = cluster.current();
+        Cluster applied = context.cluster().current();
         ClusterConfig config = applied == null ? null : applied.config();
-        List<MemberTable> tables = applied == null ? List.of() : nodes.tables();
+        List<MemberTable> tables = applied == null ? List.of() : context.nodes().tables();
         var described = new ArrayList<Layout.Module>();
-        for (String name : modules.configured()) {
+        for (String name : context.modules().configured()) {
             // Status reports a configuration that cannot be read; it must not hide the others.
-            ModuleConfig module = modules.readable(name);
+            ModuleConfig module = context.modules().readable(name);
             if (module != null) {
                 List<String> members =
-                        applied == null ? List.of() : nodes.of(modules.required(name), tables);
+                        applied == null
+                                ? List.of()
+                                : context.nodes().of(context.modules().required(name), tables);
                 described.add(Layout.Module.of(name, module, members, config));
             }
         }

@@ -20,12 +20,10 @@ import safekit.api.monitoring.LogMessage;
 import safekit.api.monitoring.StateExplanation;
 import safekit.core.diagnostics.message.CommandLogLine;
 import safekit.core.diagnostics.why.Chain;
-import safekit.node.admin.install.Modules;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.DateArgument;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.admin.proxy.Records;
-import safekit.node.admin.supervision.Supervisor;
 import safekit.node.home.ModuleHome;
 import safekit.node.store.CommandLog;
 import safekit.node.store.Dates;
@@ -36,7 +34,7 @@ import safekit.node.store.ModuleLog;
  * Reads module logs and the command log, and writes to module logs. Reading needs only this node's
  * files, so it works for a stopped module too.
  */
-public record LogHandlers(Modules modules, Supervisor supervisor, Records records) {
+public record LogHandlers(DaemonContext context) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     private static final long MICROS_PER_SECOND = 1_000_000;
 
@@ -50,7 +48,7 @@ public record LogHandlers(Modules modules, Supervisor supervisor, Records record
     }
 
     private LogExcerpt log(Call call) throws IOException, CommandFailed {
-        ModuleHome module = modules.required(call.module());
+        ModuleHome module = context.installed(call);
         List<LogEntry> entries = lastEntries(module.name(), call);
         if (entries.isEmpty()) {
             ModuleLog.requireReadable(module.log());
@@ -60,8 +58,8 @@ public record LogHandlers(Modules modules, Supervisor supervisor, Records record
 
     private void follow(Call call, Consumer<LogMessage> messages)
             throws IOException, CommandFailed {
-        String module = modules.required(call.module()).name();
-        long lastId = records.lastLine(module);
+        String module = context.installed(call).name();
+        long lastId = context.records().lastLine(module);
         List<LogEntry> entries = lastEntries(module, call);
         while (!call.isAbandoned()) {
             for (LogEntry entry : entries) {
@@ -69,7 +67,9 @@ public record LogHandlers(Modules modules, Supervisor supervisor, Records record
                 lastId = entry.id();
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-            entries = records.logAfter(module, lastId, call.has(MonitoringOperations.ALL_LEVELS));
+            entries =
+                    context.records()
+                            .logAfter(module, lastId, call.has(MonitoringOperations.ALL_LEVELS));
         }
     }
 
@@ -78,15 +78,17 @@ public record LogHandlers(Modules modules, Supervisor supervisor, Records record
         if (language != null && !language.equals("en")) {
             call.warn("The messages are in English: no catalogue for '%s'".formatted(language));
         }
-        return records.log(
-                module,
-                call.get(MonitoringOperations.COUNT),
-                call.has(MonitoringOperations.ALL_LEVELS));
+        return context.records()
+                .log(
+                        module,
+                        call.get(MonitoringOperations.COUNT),
+                        call.has(MonitoringOperations.ALL_LEVELS));
     }
 
     private CommandHistory commandLog(Call call) throws IOException {
         var entries = new ArrayList<CommandHistory.Entry>();
-        for (CommandLog.Entry each : records.commandLog(call.get(MonitoringOperations.COUNT))) {
+        for (CommandLog.Entry each :
+                context.records().commandLog(call.get(MonitoringOperations.COUNT))) {
             CommandLogLine line = each.line();
             entries.add(
                     new CommandHistory.Entry(
@@ -106,7 +108,7 @@ public record LogHandlers(Modules modules, Supervisor supervisor, Records record
     }
 
     private StateExplanation why(Call call) throws IOException, CommandFailed {
-        ModuleHome module = modules.required(call.module());
+        ModuleHome module = context.installed(call);
         String name = module.name();
         String at = call.find(MonitoringOperations.AT);
         Long id = call.find(MonitoringOperations.LOG_ID);
@@ -123,7 +125,7 @@ public record LogHandlers(Modules modules, Supervisor supervisor, Records record
                 at == null
                         ? Long.MAX_VALUE
                         : (DateArgument.parse(at, ZoneId.systemDefault()) + 1) * MICROS_PER_SECOND;
-        ModuleLog.Transition found = records.transition(name, before);
+        ModuleLog.Transition found = context.records().transition(name, before);
         if (found.state() == 0) {
             ModuleLog.requireReadable(module.log());
             throw new CommandFailed(
@@ -188,16 +190,12 @@ public record LogHandlers(Modules modules, Supervisor supervisor, Records record
 
     /** While a module runs, only its process writes to its log. */
     private void write(Call call, boolean event) throws IOException, CommandFailed {
-        String module = modules.requiredActive(call.module()).name();
+        String module = context.configured(call).name();
         String text = call.get(MonitoringOperations.MESSAGE);
-        if (supervisor.runs(module)) {
-            String _ =
-                    supervisor
-                            .questions()
-                            .call(module, event ? "printe" : "printi", text)
-                            .accepted(call);
+        if (context.runs(module)) {
+            context.askModule(call, module, event ? "printe" : "printi", text);
         } else {
-            records.print(module, event, text);
+            context.records().print(module, event, text);
         }
     }
 }

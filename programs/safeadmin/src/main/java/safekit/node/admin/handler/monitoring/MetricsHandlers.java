@@ -18,11 +18,11 @@ import safekit.core.diagnostics.metrics.Samples;
 import safekit.core.diagnostics.metrics.StatusMetrics;
 import safekit.core.diagnostics.status.Condition;
 import safekit.core.diagnostics.status.Member;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.event.EventBus;
 import safekit.node.admin.health.HealthMonitor;
 import safekit.node.admin.maintenance.DrainMark;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.admin.supervision.MembershipPublisher;
 import safekit.node.home.ProductVersion;
 import safekit.node.store.MaintenanceFiles;
 
@@ -31,12 +31,11 @@ import safekit.node.store.MaintenanceFiles;
  * process nor another node, so it also answers while they hang.
  */
 public record MetricsHandlers(
+        DaemonContext context,
         StatusHandlers status,
-        MembershipPublisher processes,
         EventBus events,
         HealthMonitor health,
         DrainMark drain) {
-
     public void register(Handlers handlers) {
         handlers.add(MetricsOperations.METRICS, _ -> metrics());
     }
@@ -45,8 +44,8 @@ public record MetricsHandlers(
         var samples = new Samples();
         samples.add(Metric.BUILD_INFO, 1, ProductVersion.running());
         samples.addFlag(Metric.NODE_DRAINED, drain.isSet());
-        Map<String, String> reports = processes.conditions();
-        Member own = status.local().asMember("", reports);
+        Map<String, String> reports = context.settings().sight().conditions();
+        Member own = context.local().asMember("", reports);
         StatusMetrics.collect(status.lastKnown(own), samples);
         for (Member.ConfiguredModule module : own.modules()) {
             collect(module, reports.containsKey(module.module()), samples);
@@ -62,7 +61,7 @@ public record MetricsHandlers(
                         .flatMap(NetworkInterface::inetAddresses)
                         .collect(Collectors.toSet());
         for (Member.ConfiguredModule module : own.modules()) {
-            ModuleConfig config = status.modules().readable(module.module());
+            ModuleConfig config = context.modules().readable(module.module());
             List<AddressConfig> addresses = config == null ? List.of() : config.virtualAddresses();
             for (AddressConfig each : addresses) {
                 String host = each.address().host();
@@ -82,14 +81,14 @@ public record MetricsHandlers(
         String name = module.module();
         Condition condition = module.condition();
         if (condition != null && condition.end() == Condition.End.RUNS) {
-            boolean hangs = processes.hangs(name);
+            boolean hangs = context.settings().sight().hangs(name);
             if (hangs || hasReported) {
                 samples.addFlag(Metric.MODULE_RESPONDING, !hangs, name);
             }
             condition = hasReported && !hangs ? condition : null;
         }
         new ModuleMetrics(name, module.mode(), condition, events.resources(name)).collect(samples);
-        boolean maintenance = new MaintenanceFiles(status.home().module(name)).window().on();
+        boolean maintenance = new MaintenanceFiles(context.home().module(name)).window().on();
         samples.addFlag(Metric.MODULE_MAINTENANCE, maintenance, name);
         HealthMonitor.Outcome check = health.lastOutcome(name);
         if (check != null) {

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongSupplier;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Problem;
@@ -18,28 +17,16 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.service.Mode;
 import safekit.core.ha.failover.ResourceLimit;
 import safekit.core.protocol.local.Refusal;
-import safekit.node.admin.install.Modules;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.proxy.Records;
 import safekit.node.admin.supervision.ModuleReply;
-import safekit.node.admin.supervision.ModuleStates;
-import safekit.node.admin.supervision.Supervisor;
 import safekit.node.home.ModuleHome;
 import safekit.node.setup.ModuleKey;
 
-/**
- * Shows module states, and shows and sets resources.
- *
- * @param refusedMessages how many messages from other nodes were refused
- */
-public record StateHandlers(
-        Modules modules,
-        Supervisor supervisor,
-        ModuleStates states,
-        SharedStates sharedStates,
-        Records records,
-        LongSupplier refusedMessages) {
+/** Shows module states, and shows and sets resources. */
+public record StateHandlers(DaemonContext context, SharedStates sharedStates) {
     public void register(Handlers handlers) {
         handlers.add(MonitoringOperations.STATE, this::state);
         handlers.add(MonitoringOperations.GET, this::get);
@@ -52,10 +39,10 @@ public record StateHandlers(
         }
         boolean verbose = call.has(MonitoringOperations.VERBOSE);
         if (!call.has(Common.MODULE)) {
-            Long refused = verbose ? refusedMessages.getAsLong() : null;
+            Long refused = verbose ? context.members().refused() : null;
             return new StateReport(
                     StateReport.View.LIST,
-                    statesOf(call, modules.configured()),
+                    statesOf(call, context.modules().configured()),
                     refused,
                     null,
                     null);
@@ -63,19 +50,18 @@ public record StateHandlers(
         if (!verbose) {
             return stateOf(call, StateReport.View.STATE);
         }
-        ModuleHome module = modules.requiredActive(call.module());
+        ModuleHome module = context.configured(call);
         String name = module.name();
         List<StateReport.Resource> resources =
-                supervisor.runs(name)
-                        ? ResourceTable.parse(
-                                supervisor.questions().call(name, "state").accepted(call))
+                context.runs(name)
+                        ? ResourceTable.parse(context.askModule(call, name, "state"))
                         : storedResources(module);
         return new StateReport(
                 StateReport.View.RESOURCES,
                 statesOf(call, List.of(name)),
                 null,
                 resources,
-                CapturedScript.run(modules, module, "state", call));
+                CapturedScript.run(context.modules(), module, "state", call));
     }
 
     /** The exit code stands for the state, so every failure has a code that no state has. */
@@ -96,7 +82,7 @@ public record StateHandlers(
 
     private StateReport stateOf(Call call, StateReport.View view)
             throws IOException, CommandFailed {
-        String name = modules.requiredActive(call.module()).name();
+        String name = context.configured(call).name();
         return new StateReport(view, statesOf(call, List.of(name)), null, null, null);
     }
 
@@ -104,7 +90,7 @@ public record StateHandlers(
         var all = new ArrayList<StateReport.Module>();
         for (String name : names) {
             DisplayState state =
-                    call.caller().isWebUser() ? sharedStates.of(name) : states.of(name);
+                    call.caller().isWebUser() ? sharedStates.of(name) : context.states().of(name);
             all.add(StateReport.Module.of(name, state));
         }
         return all;
@@ -116,19 +102,18 @@ public record StateHandlers(
      */
     private List<StateReport.Resource> storedResources(ModuleHome module) throws IOException {
         Map<String, String> current = new LinkedHashMap<>();
-        current.put("state.local", states.of(module.name()).toString());
-        ModuleConfig config = modules.active(module.name());
+        current.put("state.local", context.states().of(module.name()).toString());
+        ModuleConfig config = context.modules().active(module.name());
         if (config != null && config.mode() == Mode.MIRROR) {
             current.put("state.remote", DisplayState.PEER_UNKNOWN.toString());
-            current.put(
-                    "usersetting.failover", supervisor.settings().failover(module) ? "on" : "off");
+            current.put("usersetting.failover", context.settings().failover(module) ? "on" : "off");
         }
         if (config != null && config.mode() != Mode.LIGHT) {
             current.put(ModuleKey.RESOURCE, ModuleKey.encrypts(module) ? "on" : "off");
         }
         Map<String, StateReport.Resource> all = new LinkedHashMap<>();
         current.forEach((name, value) -> all.put(name, StateReport.Resource.of(name, value, null)));
-        for (Records.Resource each : records.resources(module.name())) {
+        for (Records.Resource each : context.records().resources(module.name())) {
             String value = current.getOrDefault(each.name(), each.value());
             all.put(
                     each.name(),
@@ -138,11 +123,11 @@ public record StateHandlers(
     }
 
     private ResourceValue get(Call call) throws IOException, CommandFailed {
-        ModuleHome module = modules.requiredActive(call.module());
+        ModuleHome module = context.configured(call);
         String name = module.name();
         String resource = call.get(MonitoringOperations.RESOURCE);
-        if (supervisor.runs(name)) {
-            ModuleReply reply = supervisor.questions().call(name, "get", resource);
+        if (context.runs(name)) {
+            ModuleReply reply = context.supervisor().questions().call(name, "get", resource);
             if (Refusal.UNKNOWN_RESOURCE.isIn(reply.errors())) {
                 throw new CommandFailed(Problem.Code.NOT_FOUND, "no resource " + resource);
             }
@@ -161,29 +146,25 @@ public record StateHandlers(
     }
 
     private void set(Call call) throws IOException, CommandFailed {
-        String name = modules.requiredActive(call.module()).name();
+        String name = context.configured(call).name();
         String resource = call.get(MonitoringOperations.RESOURCE);
         String value = call.get(MonitoringOperations.VALUE);
         AssignmentRules.require(resource, value, call.caller().role());
-        ModuleConfig config = modules.active(name);
+        ModuleConfig config = context.modules().active(name);
         if (config != null && !resource.startsWith("custom.")) {
             List<String> assigned =
-                    records.resources(name).stream().map(Records.Resource::name).toList();
+                    context.records().resources(name).stream().map(Records.Resource::name).toList();
             new AssignmentCheck(config, assigned).warnIfDoubtful(resource, value, call);
         }
-        if (supervisor.runs(name)) {
-            String _ =
-                    supervisor
-                            .questions()
-                            .call(name, "set", resource, value, call.author(), logging(call))
-                            .accepted(call);
+        if (context.runs(name)) {
+            context.askModule(call, name, "set", resource, value, call.author(), logging(call));
         } else {
             List<String> stored =
-                    records.resources(name).stream().map(Records.Resource::name).toList();
+                    context.records().resources(name).stream().map(Records.Resource::name).toList();
             if (!ResourceLimit.admits(stored, resource)) {
                 throw new CommandFailed(Problem.Code.CONFLICT, ResourceLimit.refusal(name));
             }
-            records.setResource(name, resource, value, call.author());
+            context.records().setResource(name, resource, value, call.author());
         }
     }
 

@@ -1,6 +1,7 @@
 package safekit.node.admin.handler.monitoring;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,51 +26,55 @@ import safekit.core.diagnostics.status.MemberText;
 import safekit.core.diagnostics.status.StatusEvaluator;
 import safekit.core.diagnostics.status.Verdict;
 import safekit.core.ha.farm.MemberTable;
+import safekit.linux.concurrent.Deadline;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.drill.DrillStore;
 import safekit.node.admin.health.CurrentMembers;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.admin.table.KnownNodes;
-import safekit.node.admin.table.LocalModules;
 import safekit.node.cluster.Cluster;
-import safekit.node.cluster.ClusterCommands;
-import safekit.node.home.Home;
 import safekit.node.store.Dates;
 
 /**
  * Reports where modules run, whether their data is safe, and what to fix (docs/manual/status.md).
  */
-public record StatusHandlers(
-        Home home,
-        Modules modules,
-        ClusterCommands cluster,
-        KnownNodes nodes,
-        LocalModules local,
-        CurrentMembers current,
-        ProblemHistory history) {
+public final class StatusHandlers {
+    private static final Duration DATING_INTERVAL = Duration.ofSeconds(15);
+
+    private final DaemonContext context;
+    private final CurrentMembers current;
+    private volatile Deadline nextDating = Deadline.after(DATING_INTERVAL);
+
+    /** The open problems, with the time since which each has been seen. Guarded by this. */
+    private List<Problem> open = List.of();
+
+    public StatusHandlers(DaemonContext context) {
+        this.context = context;
+        current = new CurrentMembers(context.client()::askText);
+    }
 
     public void register(Handlers handlers) {
-        handlers.add(
-                MonitoringOperations.STATUS,
-                call ->
-                        ClusterStatus.of(
-                                        status(call),
-                                        SuggestedCommands::parse,
-                                        Language.of(
-                                                call.get(MonitoringOperations.PROBLEM_LANGUAGE)),
-                                        Dates.now().getEpochSecond())
-                                .withDrills(passedDrills(call)));
+        handlers.add(MonitoringOperations.STATUS, this::describe);
         handlers.add(
                 MonitoringOperations.STATUS_NODE,
-                _ -> new NodeStatus(MemberText.print(local.asMember(""))));
+                _ -> new NodeStatus(MemberText.print(context.local().asMember(""))));
+        context.board().addSource("the status", this::dateProblems);
+    }
+
+    private ClusterStatus describe(Call call) throws IOException, CommandFailed {
+        Verdict verdict = status(call);
+        Language language = Language.of(call.get(MonitoringOperations.PROBLEM_LANGUAGE));
+        long now = Dates.now().getEpochSecond();
+        return ClusterStatus.of(verdict, SuggestedCommands::parse, language, now)
+                .withDrills(passedDrills(call));
     }
 
     private List<PassedDrill> passedDrills(Call call) throws IOException {
         var passed = new ArrayList<PassedDrill>();
-        for (String name : modules.configured()) {
+        for (String name : context.modules().configured()) {
             boolean wanted = !call.has(Common.MODULE) || name.equals(call.module());
-            PassedDrill drill = wanted ? DrillStore.lastPass(home.module(name)) : null;
+            PassedDrill drill = wanted ? DrillStore.lastPass(context.home().module(name)) : null;
             if (drill != null) {
                 passed.add(drill);
             }
@@ -80,12 +85,12 @@ public record StatusHandlers(
     /** Before it reports that all is well, it has the other nodes confirm that. */
     Verdict status(Call call) throws IOException, CommandFailed {
         String module = call.has(Common.MODULE) ? Modules.valid(call.module()) : null;
-        Cluster applied = cluster.current();
+        Cluster applied = context.cluster().current();
         if (applied == null) {
-            return history.date(cluster.statusWithoutCluster());
+            return date(context.cluster().statusWithoutCluster());
         }
         var checked = new TreeMap<String, Member>();
-        checked.put(applied.ownNode(), local.asMember(applied.ownNode()));
+        checked.put(applied.ownNode(), context.local().asMember(applied.ownNode()));
         Verdict report = limited(report(applied, checked), module);
         var others = new ArrayList<>(applied.config().nodes());
         others.remove(applied.ownNode());
@@ -102,12 +107,38 @@ public record StatusHandlers(
      * @param own this node, under any name
      */
     public Verdict lastKnown(Member own) throws IOException, CommandFailed {
-        Cluster applied = cluster.current();
+        Cluster applied = context.cluster().current();
         if (applied == null) {
-            return history.date(cluster.statusWithoutCluster());
+            return date(context.cluster().statusWithoutCluster());
         }
         String node = applied.ownNode();
         return report(applied, Map.of(node, new Member(node, "", own.modules(), own.problems())));
+    }
+
+    /** The status from what safeadmin has already received, so nothing that hangs delays it. */
+    public Verdict lastKnown() throws IOException, CommandFailed {
+        return lastKnown(context.local().asMember("", context.settings().sight().conditions()));
+    }
+
+    /** Keeps the dates of the problems current while nobody asks for the status. */
+    private List<Problem> dateProblems() {
+        try {
+            if (nextDating.hasPassed()) {
+                Verdict _ = lastKnown();
+            }
+        } catch (IOException | CommandFailed e) {
+            // A configuration may just be changing. An error that lasts makes status itself fail.
+            System.getLogger(StatusHandlers.class.getName())
+                    .log(System.Logger.Level.DEBUG, "the problems cannot be dated", e);
+        }
+        return List.of();
+    }
+
+    private synchronized Verdict date(Verdict verdict) {
+        Verdict dated = verdict.after(open, Dates.now().getEpochSecond());
+        open = dated.problems();
+        nextDating = Deadline.after(DATING_INTERVAL);
+        return dated;
     }
 
     private static Verdict limited(Verdict all, @Nullable String module) throws CommandFailed {
@@ -132,9 +163,9 @@ public record StatusHandlers(
      */
     private Verdict report(Cluster applied, Map<String, Member> checked)
             throws IOException, CommandFailed {
-        Map<String, String> unreachable = nodes.silent();
+        Map<String, String> unreachable = context.nodes().silent();
         var tables = new TreeMap<String, MemberTable>();
-        nodes.tables().forEach(table -> tables.put(table.confinfo().node(), table));
+        context.nodes().tables().forEach(table -> tables.put(table.confinfo().node(), table));
         var members = new ArrayList<Member>();
         for (String node : applied.config().nodes()) {
             MemberTable table = tables.get(node);
@@ -148,8 +179,8 @@ public record StatusHandlers(
             }
         }
         List<Problem> problems = unconfiguredModules(applied.ownNode());
-        nodes.differences().forEach(each -> problems.add(each.toProblem()));
-        return history.date(StatusEvaluator.of(applied.ownNode(), members, problems));
+        context.nodes().differences().forEach(each -> problems.add(each.toProblem()));
+        return date(StatusEvaluator.of(applied.ownNode(), members, problems));
     }
 
     private static List<Member.ConfiguredModule> modulesOf(MemberTable table) {
@@ -165,13 +196,13 @@ public record StatusHandlers(
     /** The modules that are installed on this node and were never configured. */
     private List<Problem> unconfiguredModules(String self) throws IOException {
         var problems = new ArrayList<Problem>();
-        for (String name : modules.installed().keySet()) {
-            if (!modules.isConfigured(name)) {
+        for (String name : context.modules().installed().keySet()) {
+            if (!context.modules().isConfigured(name)) {
                 problems.add(
                         ProblemCode.NOT_CONFIGURED
                                 .on(self)
                                 .in(name)
-                                .with("file", home.module(name).userconfig())
+                                .with("file", context.home().module(name).userconfig())
                                 .fixedBy(Fix.run("safekit config -m " + name)));
             }
         }

@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.function.Predicate;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
@@ -17,21 +16,17 @@ import safekit.core.config.upgrade.NodeReport;
 import safekit.core.diagnostics.message.CommandText;
 import safekit.core.diagnostics.status.Condition;
 import safekit.core.diagnostics.status.Member;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.admin.table.LocalModules;
-import safekit.node.home.Home;
 import safekit.node.home.ProductVersion;
 import safekit.node.systemd.ServiceManager;
 
 /**
  * This node's part of {@code safekit upgrade}, which the command line directs. After its restart,
  * safeadmin runs the installed version.
- *
- * @param awaitsStart whether safeadmin has yet to start a module
  */
-public record UpgradeHandlers(Home home, LocalModules modules, Predicate<String> awaitsStart) {
-
+public record UpgradeHandlers(DaemonContext context) {
     public void register(Handlers handlers) {
         handlers.add(UpgradeOperations.UPGRADE_NODE, _ -> new UpgradeStatus(report()));
         handlers.addAction(UpgradeOperations.UPGRADE_RESTART, this::restart);
@@ -39,10 +34,10 @@ public record UpgradeHandlers(Home home, LocalModules modules, Predicate<String>
 
     private NodeReport report() throws IOException {
         var known = new ArrayList<NodeReport.Module>();
-        for (Member.ConfiguredModule each : modules.now()) {
+        for (Member.ConfiguredModule each : context.local().now()) {
             Condition condition = each.condition();
             if (condition != null) {
-                boolean pending = awaitsStart.test(each.module());
+                boolean pending = context.boots().awaits(each.module());
                 known.add(new NodeReport.Module(each.module(), each.mode(), condition, pending));
             }
         }
@@ -51,7 +46,9 @@ public record UpgradeHandlers(Home home, LocalModules modules, Predicate<String>
 
     /** The version of the files in SAFE. safeadmin runs on a copy of those that it began with. */
     private String installed() throws IOException {
-        try (var jar = new JarFile(home.safe().resolve("private/lib/safekit-node.jar").toFile())) {
+        try (var jar =
+                new JarFile(
+                        context.home().safe().resolve("private/lib/safekit-node.jar").toFile())) {
             Manifest manifest = jar.getManifest();
             String version =
                     manifest == null
@@ -84,7 +81,7 @@ public record UpgradeHandlers(Home home, LocalModules modules, Predicate<String>
                                     .formatted(
                                             ProcessHandle.current().pid(),
                                             CommandText.startSafeadmin(
-                                                    home.safe().toString(),
+                                                    context.home().safe().toString(),
                                                     path -> Files.exists(Path.of(path)))));
         }
         Process systemctl =

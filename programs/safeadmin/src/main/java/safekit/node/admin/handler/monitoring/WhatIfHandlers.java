@@ -24,12 +24,9 @@ import safekit.core.config.module.service.Service;
 import safekit.core.ha.failover.ResourcePattern;
 import safekit.core.ha.failover.Resources;
 import safekit.core.ha.failover.WhatIf;
-import safekit.node.admin.install.Modules;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.admin.proxy.Records;
-import safekit.node.admin.supervision.ModuleStates;
-import safekit.node.admin.supervision.Supervisor;
 import safekit.node.home.ModuleHome;
 import safekit.node.store.KeptLoopCounter;
 
@@ -37,16 +34,14 @@ import safekit.node.store.KeptLoopCounter;
  * Shows which failover rule would act if resources had other values, and what would follow. The
  * module itself is not involved.
  */
-public record WhatIfHandlers(
-        Modules modules, Supervisor supervisor, ModuleStates states, Records records) {
-
+public record WhatIfHandlers(DaemonContext context) {
     public void register(Handlers handlers) {
         handlers.add(MonitoringOperations.WHATIF, this::whatIf);
     }
 
     private Explanation whatIf(Call call) throws IOException, CommandFailed {
-        ModuleHome home = modules.requiredActive(call.module());
-        ModuleConfig config = modules.active(home.name());
+        ModuleHome home = context.configured(call);
+        ModuleConfig config = context.modules().active(home.name());
         if (config == null) {
             throw new CommandFailed(
                     Problem.Code.CONFLICT,
@@ -62,11 +57,13 @@ public record WhatIfHandlers(
         }
         assumed.putAll(remote);
         Map<String, String> known = new TreeMap<>();
-        records.resources(home.name()).forEach(each -> known.put(each.name(), each.value()));
+        context.records()
+                .resources(home.name())
+                .forEach(each -> known.put(each.name(), each.value()));
         var check = new AssignmentCheck(config, known.keySet());
         assumed.forEach((name, value) -> check.warnIfDoubtful(name.toString(), value, call));
         var lines = new ArrayList<String>();
-        DisplayState state = states.of(home.name());
+        DisplayState state = context.states().of(home.name());
         if (state.state() == ModuleState.STOP) {
             state = assumeRunning(config, known);
             lines.add(
@@ -103,7 +100,7 @@ public record WhatIfHandlers(
                         : known.getOrDefault("state.remote", "").equals("PRIM Ready")
                                 ? new DisplayState(ModuleState.PRIM, Substate.Ready)
                                 : DisplayState.PEER_UNKNOWN,
-                supervisor.settings().failover(home),
+                context.settings().failover(home),
                 !known.getOrDefault("usersetting.checker", "on").equals("off")
                         && !known.getOrDefault("usersetting.maintenance", "off").equals("on"),
                 KeptLoopCounter.open(home).read(now),

@@ -12,16 +12,15 @@ import safekit.api.Progress;
 import safekit.api.catalog.ReplicationOperations;
 import safekit.api.replication.ResyncEstimate;
 import safekit.api.replication.VerificationReport;
-import safekit.node.admin.install.Modules;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.admin.supervision.ModuleCalls;
 import safekit.node.admin.supervision.ModuleReply;
 
 /**
  * Asks a module how the data of its two nodes differs. The answer takes time and comes in pages.
  */
-public record ComparisonHandlers(Modules modules, ModuleCalls calls) {
+public record ComparisonHandlers(DaemonContext context) {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final String VERIFY = "RFSVERIFY";
     private static final String ERROR = "Error: ";
@@ -43,13 +42,17 @@ public record ComparisonHandlers(Modules modules, ModuleCalls calls) {
 
     /** Returns the lines of all pages. Each page begins with {@code more}, except for the last. */
     private List<String> ask(String question, Call call) throws IOException, CommandFailed {
-        String module = modules.requiredActive(call.module()).name();
-        calls.call(module, "data", question).accepted(call);
+        String module = context.configured(call).name();
+        context.askModule(call, module, "data", question);
         var lines = new ArrayList<String>();
         while (!call.isAbandoned()) {
             List<String> page =
-                    calls.call(module, "data-page", question, Integer.toString(lines.size()))
-                            .accepted(call)
+                    context.askModule(
+                                    call,
+                                    module,
+                                    "data-page",
+                                    question,
+                                    Integer.toString(lines.size()))
                             .lines()
                             .toList();
             List<String> fresh = page.subList(1, page.size());
@@ -75,7 +78,10 @@ public record ComparisonHandlers(Modules modules, ModuleCalls calls) {
 
     /** A module process of an earlier version refuses this question, so there is no progress. */
     private void reportProgress(String module, Call call) throws IOException, CommandFailed {
-        ModuleReply reply = calls.call(module, "data-page", "RFSVERIFY_PROGRESS", "0");
+        ModuleReply reply =
+                context.supervisor()
+                        .questions()
+                        .call(module, "data-page", "RFSVERIFY_PROGRESS", "0");
         if (reply.code() == 0) {
             List<String> page = reply.output().lines().toList();
             long percent = Long.parseLong(page.get(1));

@@ -15,13 +15,11 @@ import safekit.core.ha.generation.SyncPolicy;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.LowerTree;
 import safekit.linux.mount.WriteProtection;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.install.FreedDirectories;
-import safekit.node.admin.install.Modules;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.admin.proxy.Records;
 import safekit.node.admin.supervision.ExclusiveWork;
-import safekit.node.admin.supervision.Supervisor;
 import safekit.node.home.ModuleHome;
 import safekit.node.store.GenerationFile;
 
@@ -30,7 +28,7 @@ import safekit.node.store.GenerationFile;
  * (docs/generations.md, section 11). For a stopped module these handlers change the {@link
  * GenerationFile generation record}; a running module changes its own.
  */
-public record ResyncHandlers(Modules modules, Supervisor supervisor, Records records) {
+public record ResyncHandlers(DaemonContext context) {
     public void register(Handlers handlers) {
         handlers.addAction(ReplicationOperations.RFS_OPEN, this::open);
         handlers.addAction(ReplicationOperations.RFS_CLOSE, this::close);
@@ -68,7 +66,7 @@ public record ResyncHandlers(Modules modules, Supervisor supervisor, Records rec
 
     private ResyncPolicy show(Call call) throws IOException, CommandFailed {
         ModuleHome module = replicating(call);
-        if (!supervisor.runs(module.name())) {
+        if (!context.runs(module.name())) {
             SyncPolicy policy = known(module).policy();
             return new ResyncPolicy(policy.mode(), policy.role(), policy.uidShown());
         }
@@ -80,12 +78,12 @@ public record ResyncHandlers(Modules modules, Supervisor supervisor, Records rec
 
     private String resource(ModuleHome module, String name, Call call)
             throws IOException, CommandFailed {
-        return supervisor.questions().call(module.name(), "get", name).accepted(call).strip();
+        return context.askModule(call, module.name(), "get", name).strip();
     }
 
     private void full(Call call) throws IOException, CommandFailed {
         ModuleHome module = replicating(call);
-        if (supervisor.runs(module.name())) {
+        if (context.runs(module.name())) {
             sendPolicy(module, SyncPolicy.Kind.FULL, "", true, call);
         } else {
             whileStopped(module, () -> policy(module, PolicyMoments::full, call.author()));
@@ -95,10 +93,7 @@ public record ResyncHandlers(Modules modules, Supervisor supervisor, Records rec
     private void sendPolicy(
             ModuleHome module, SyncPolicy.Kind kind, String uid, boolean checked, Call call)
             throws IOException, CommandFailed {
-        supervisor
-                .questions()
-                .call(module.name(), "policy", kind.name(), uid, checked ? "1" : "0")
-                .accepted(call);
+        context.askModule(call, module.name(), "policy", kind.name(), uid, checked ? "1" : "0");
     }
 
     private void external(Call call, boolean checked) throws IOException, CommandFailed {
@@ -112,7 +107,7 @@ public record ResyncHandlers(Modules modules, Supervisor supervisor, Records rec
                                     .formatted(SyncPolicy.UID_MAX));
         }
         boolean prim = call.get(ReplicationOperations.BACKUP_ROLE).equals("prim");
-        if (prim && supervisor.runs(module.name())) {
+        if (prim && context.runs(module.name())) {
             sendPolicy(module, SyncPolicy.Kind.PRIM, uid, checked, call);
             return;
         }
@@ -180,7 +175,7 @@ public record ResyncHandlers(Modules modules, Supervisor supervisor, Records rec
     // ---- a stopped module
 
     private ModuleHome replicating(Call call) throws IOException, CommandFailed {
-        ModuleHome module = modules.requiredActive(call.module());
+        ModuleHome module = context.configured(call);
         if (directories(module).isEmpty()) {
             throw new CommandFailed(
                     Problem.Code.UNSUPPORTED,
@@ -190,7 +185,7 @@ public record ResyncHandlers(Modules modules, Supervisor supervisor, Records rec
     }
 
     private List<Path> directories(ModuleHome module) throws IOException {
-        return FreedDirectories.of(modules.active(module.name()));
+        return FreedDirectories.of(context.modules().active(module.name()));
     }
 
     /**
@@ -199,24 +194,29 @@ public record ResyncHandlers(Modules modules, Supervisor supervisor, Records rec
      */
     private void whileStopped(ModuleHome module, ExclusiveWork work)
             throws IOException, CommandFailed {
-        supervisor.whileStopped(
-                module.name(),
-                () -> {
-                    supervisor.configurationChanged(module.name(), false);
-                    try {
-                        work.run();
-                    } finally {
-                        supervisor.configurationChanged(module.name(), true);
-                    }
-                });
+        context.supervisor()
+                .whileStopped(
+                        module.name(),
+                        () -> {
+                            context.supervisor().configurationChanged(module.name(), false);
+                            try {
+                                work.run();
+                            } finally {
+                                context.supervisor().configurationChanged(module.name(), true);
+                            }
+                        });
     }
 
     private void policy(ModuleHome module, UnaryOperator<GenerationRecord> moment, String author)
             throws IOException, CommandFailed {
         SyncPolicy policy = change(module, moment).policy();
-        records.setResource(module.name(), ResyncPolicy.MODE_RESOURCE, policy.mode(), author);
-        records.setResource(module.name(), ResyncPolicy.ROLE_RESOURCE, policy.role(), author);
-        records.setResource(module.name(), ResyncPolicy.BACKUP_RESOURCE, policy.uidShown(), author);
+        context.records()
+                .setResource(module.name(), ResyncPolicy.MODE_RESOURCE, policy.mode(), author);
+        context.records()
+                .setResource(module.name(), ResyncPolicy.ROLE_RESOURCE, policy.role(), author);
+        context.records()
+                .setResource(
+                        module.name(), ResyncPolicy.BACKUP_RESOURCE, policy.uidShown(), author);
     }
 
     private static GenerationRecord change(

@@ -3,10 +3,8 @@ package safekit.node.admin.web.account;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import safekit.api.CommandFailed;
 import safekit.api.catalog.AccountOperations;
-import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.node.admin.link.NodeClient;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
@@ -32,7 +30,7 @@ public interface Peers {
     String exchange(String node, String state) throws IOException, CommandFailed;
 
     /** The nodes that the link between the daemons reaches. */
-    record Linked(ClusterCommands clusters, ClusterMembers living, NodeClient query)
+    record Linked(ClusterCommands clusters, ClusterMembers living, NodeClient client)
             implements Peers {
         private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
@@ -51,12 +49,9 @@ public interface Peers {
 
         @Override
         public String exchange(String node, String state) throws IOException, CommandFailed {
-            List<String> words =
-                    AccountOperations.EXCHANGE
-                            .arguments()
-                            .with(AccountOperations.STATE, state)
-                            .words();
-            return query.ask(node, new Request("root", "/", Map.of(), words), TIMEOUT);
+            var exchange =
+                    AccountOperations.EXCHANGE.arguments().with(AccountOperations.STATE, state);
+            return client.askText(node, NodeClient.request(exchange), TIMEOUT);
         }
     }
 }

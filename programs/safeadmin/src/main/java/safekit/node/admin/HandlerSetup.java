@@ -1,0 +1,144 @@
+package safekit.node.admin;
+
+import safekit.api.catalog.ArbiterOperations;
+import safekit.node.admin.arbiter.Buckets;
+import safekit.node.admin.arbiter.LockStore;
+import safekit.node.admin.configure.Configurator;
+import safekit.node.admin.configure.InstallLock;
+import safekit.node.admin.configure.Installer;
+import safekit.node.admin.configure.Services;
+import safekit.node.admin.context.DaemonContext;
+import safekit.node.admin.delivery.ArbiterChange;
+import safekit.node.admin.delivery.DeliveryReceiver;
+import safekit.node.admin.delivery.ModuleDelivery;
+import safekit.node.admin.event.EventBus;
+import safekit.node.admin.event.EventHandlers;
+import safekit.node.admin.event.HistoryHandlers;
+import safekit.node.admin.event.TimelineHandlers;
+import safekit.node.admin.handler.cluster.ClusterHandlers;
+import safekit.node.admin.handler.cluster.InitHandlers;
+import safekit.node.admin.handler.cluster.TopologyHandlers;
+import safekit.node.admin.handler.config.ConfigHandlers;
+import safekit.node.admin.handler.config.DeliveryHandlers;
+import safekit.node.admin.handler.config.FileHandlers;
+import safekit.node.admin.handler.config.InstallHandlers;
+import safekit.node.admin.handler.control.AllNodesHandlers;
+import safekit.node.admin.handler.control.CleanHandlers;
+import safekit.node.admin.handler.control.DrainHandlers;
+import safekit.node.admin.handler.control.ExpectedState;
+import safekit.node.admin.handler.control.LoopHandlers;
+import safekit.node.admin.handler.control.MaintenanceHandlers;
+import safekit.node.admin.handler.control.PrimAcceptance;
+import safekit.node.admin.handler.control.StartHandlers;
+import safekit.node.admin.handler.control.StopHandlers;
+import safekit.node.admin.handler.control.SwitchHandlers;
+import safekit.node.admin.handler.control.WaitHandlers;
+import safekit.node.admin.handler.data.AddressHandlers;
+import safekit.node.admin.handler.data.FarmHandlers;
+import safekit.node.admin.handler.data.ImageHandlers;
+import safekit.node.admin.handler.data.ModuleDataHandlers;
+import safekit.node.admin.handler.data.QuarantineHandlers;
+import safekit.node.admin.handler.draft.ClusterDraftHandlers;
+import safekit.node.admin.handler.draft.FencingHandlers;
+import safekit.node.admin.handler.draft.ModuleDraftHandlers;
+import safekit.node.admin.handler.monitoring.AcknowledgeHandlers;
+import safekit.node.admin.handler.monitoring.LayoutHandlers;
+import safekit.node.admin.handler.monitoring.LogHandlers;
+import safekit.node.admin.handler.monitoring.ProcessHandlers;
+import safekit.node.admin.handler.monitoring.SharedStates;
+import safekit.node.admin.handler.monitoring.StateHandlers;
+import safekit.node.admin.handler.monitoring.StatusHandlers;
+import safekit.node.admin.handler.monitoring.UpgradeHandlers;
+import safekit.node.admin.handler.monitoring.VersionHandlers;
+import safekit.node.admin.handler.monitoring.WhatIfHandlers;
+import safekit.node.admin.handler.replication.ComparisonHandlers;
+import safekit.node.admin.handler.replication.ResyncHandlers;
+import safekit.node.admin.init.FirstModule;
+import safekit.node.admin.init.LocalChecks;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.link.LinkListener;
+import safekit.node.admin.maintenance.CommandRuns;
+import safekit.node.admin.maintenance.MaintenanceKeeper;
+import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.support.SupportHandlers;
+import safekit.node.admin.topology.LocalClusterChange;
+import safekit.node.admin.topology.Topology;
+
+/** Creates and registers the handlers that have nothing to start or to close. */
+record HandlerSetup(DaemonContext context, Handlers handlers) {
+    void monitoring(StatusHandlers status, EventBus events, WebParts web) {
+        Modules modules = context.modules();
+        context.board().addSource("the command log", context.records()::problems);
+        status.register(handlers);
+        new AcknowledgeHandlers(context, status).register(handlers);
+        new LayoutHandlers(context, web.settings()::current).register(handlers);
+        new StateHandlers(context, new SharedStates(context.states()::of)).register(handlers);
+        new LogHandlers(context).register(handlers);
+        new WhatIfHandlers(context).register(handlers);
+        new VersionHandlers(modules).register(handlers);
+        new UpgradeHandlers(context).register(handlers);
+        new ProcessHandlers(context.home()).register(handlers);
+        new SupportHandlers(context.home()).register(handlers);
+        new EventHandlers(events, modules).register(handlers);
+        new HistoryHandlers(modules).register(handlers);
+        new TimelineHandlers(modules, context.cluster(), context.nodes(), context.client()::askText)
+                .register(handlers);
+    }
+
+    void control(MaintenanceKeeper maintenance) {
+        handlers.addPrecondition(new ExpectedState(context));
+        handlers.addPrecondition(new PrimAcceptance(context));
+        new AllNodesHandlers(context).register(handlers);
+        new StartHandlers(context).register(handlers);
+        new StopHandlers(context).register(handlers);
+        new WaitHandlers(context).register(handlers);
+        new CleanHandlers(context).register(handlers);
+        new LoopHandlers(context).register(handlers);
+        new SwitchHandlers(context).register(handlers);
+        var runs = new CommandRuns(context.modules(), context.states(), maintenance);
+        new MaintenanceHandlers(context, maintenance, runs).register(handlers);
+        new DrainHandlers(context, maintenance).register(handlers);
+    }
+
+    void data() {
+        new ResyncHandlers(context).register(handlers);
+        new ComparisonHandlers(context).register(handlers);
+        new FarmHandlers(context).register(handlers);
+        new AddressHandlers(context).register(handlers);
+        new QuarantineHandlers(context).register(handlers);
+        new ModuleDataHandlers(context.modules()).register(handlers);
+        new ImageHandlers(context.modules()).register(handlers);
+        new LockStore(context.home().arbiter()).register(handlers, context.board());
+    }
+
+    void configuration(
+            Services services,
+            InstallLock lock,
+            Configurator configurator,
+            DeliveryReceiver receiver) {
+        var installer = new Installer(services, lock, configurator);
+        new InstallHandlers(context, installer, receiver).register(handlers);
+        new ConfigHandlers(context.home(), configurator, installer, receiver).register(handlers);
+        new FileHandlers(context.home(), installer, receiver).register(handlers);
+        new DeliveryHandlers(context.cluster(), new ModuleDelivery(context), receiver)
+                .register(handlers);
+        new ModuleDraftHandlers(context, services).register(handlers);
+        new FencingHandlers(context).register(handlers);
+        handlers.add(ArbiterOperations.PROTECTION, call -> configurator.protection(call.module()));
+    }
+
+    void cluster(Topology topology, LinkListener listener, Buckets buckets) {
+        new ClusterHandlers(context, new LocalClusterChange(context)).register(handlers);
+        new ClusterDraftHandlers(context).register(handlers);
+        new TopologyHandlers(topology, context.cluster(), listener).register(handlers);
+        buckets.register(handlers);
+        var delivery = new ModuleDelivery(context);
+        var arbiter = new ArbiterChange(context, delivery, buckets);
+        handlers.addAction(ArbiterOperations.ADD, arbiter::add);
+        handlers.addAction(ArbiterOperations.REMOVE, arbiter::remove);
+        handlers.addAction(ArbiterOperations.PROBE, _ -> {});
+        var creation = new FirstModule(context, topology, delivery, arbiter);
+        var checks = new LocalChecks(context.home(), context.modules());
+        new InitHandlers(creation, checks, context.modules()).register(handlers);
+    }
+}

@@ -1,0 +1,69 @@
+package safekit.node.admin.context;
+
+import java.io.IOException;
+import safekit.api.CommandFailed;
+import safekit.node.admin.install.Modules;
+import safekit.node.admin.link.NodeClient;
+import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.proxy.Records;
+import safekit.node.admin.supervision.BootStarts;
+import safekit.node.admin.supervision.ModuleSettings;
+import safekit.node.admin.supervision.ModuleStates;
+import safekit.node.admin.supervision.Stops;
+import safekit.node.admin.supervision.Supervisor;
+import safekit.node.admin.table.KnownNodes;
+import safekit.node.admin.table.LocalModules;
+import safekit.node.cluster.ClusterCommands;
+import safekit.node.cluster.ClusterMembers;
+import safekit.node.home.Home;
+import safekit.node.home.ModuleHome;
+import safekit.node.problem.ProblemBoard;
+
+/**
+ * The parts of safeadmin that most handlers need. Thread-safe.
+ *
+ * @param records the logs and resources on disk
+ * @param nodes what all nodes have last reported about their modules
+ * @param local the current conditions of this node's modules
+ */
+public record DaemonContext(
+        Home home,
+        Modules modules,
+        ClusterCommands cluster,
+        ClusterMembers members,
+        Supervisor supervisor,
+        ModuleStates states,
+        Stops stops,
+        BootStarts boots,
+        Records records,
+        KnownNodes nodes,
+        LocalModules local,
+        NodeClient client,
+        Handlers handlers,
+        ProblemBoard board) {
+    /** The call's module. Fails unless it is installed. */
+    public ModuleHome installed(Call call) throws IOException, CommandFailed {
+        return modules.required(call.module());
+    }
+
+    /** The call's module. Fails unless it is configured. */
+    public ModuleHome configured(Call call) throws IOException, CommandFailed {
+        return modules.requiredActive(call.module());
+    }
+
+    public ModuleSettings settings() {
+        return supervisor.settings();
+    }
+
+    /** Whether the module has a process. */
+    public boolean runs(String module) {
+        return supervisor.runs(module);
+    }
+
+    /** Returns the output of a request to the module's process, or fails with its refusal. */
+    public String askModule(Call call, String module, String... words)
+            throws IOException, CommandFailed {
+        return supervisor.questions().call(module, words).accepted(call);
+    }
+}
