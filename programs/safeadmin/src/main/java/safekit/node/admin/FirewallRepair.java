@@ -1,13 +1,15 @@
 package safekit.node.admin;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Executors;
+import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Threads;
+import safekit.linux.process.Program;
 import safekit.node.home.Home;
 
 /**
@@ -33,10 +35,10 @@ final class FirewallRepair {
 
     /** Starts a thread that runs as long as safeadmin. */
     static void start(Home home) {
-        var threads = Thread.ofPlatform().name("firewall").daemon().factory();
         long seconds = INTERVAL.toSeconds();
+        // Not a PeriodicTask: a lack of threads for the script must not end safeadmin.
         Future<?> _ =
-                Executors.newSingleThreadScheduledExecutor(threads)
+                Threads.scheduler("firewall")
                         .scheduleWithFixedDelay(
                                 new FirewallRepair(home)::check,
                                 seconds,
@@ -45,15 +47,11 @@ final class FirewallRepair {
     }
 
     private void check() {
-        try {
-            String report = isNeeded(home.var().resolve("firewall")) ? repair() : "";
-            if (!report.isEmpty() && !report.equals(previous)) {
-                LOG.log(System.Logger.Level.WARNING, "firewall: {0}", report);
-            }
-            previous = report;
-        } catch (InterruptedException ended) {
-            Thread.currentThread().interrupt();
+        String report = isNeeded(home.var().resolve("firewall")) ? repair() : "";
+        if (!report.isEmpty() && !report.equals(previous)) {
+            LOG.log(System.Logger.Level.WARNING, "firewall: {0}", report);
         }
+        previous = report;
     }
 
     /**
@@ -68,23 +66,19 @@ final class FirewallRepair {
     }
 
     /** Returns what was repaired or went wrong; empty when the rules were in place. */
-    private String repair() throws InterruptedException {
+    private String repair() {
         String script = home.bin().resolve("firewallcfg").toString();
-        var builder =
-                new ProcessBuilder("timeout", "-s", "KILL", TIMEOUT_SECONDS, script, "repair");
-        builder.environment().put("SAFEVAR", home.var().toString());
         try {
-            Process process = builder.redirectErrorStream(true).start();
-            process.getOutputStream().close();
-            String output;
-            try (var stream = process.getInputStream()) {
-                output = new String(stream.readAllBytes(), StandardCharsets.UTF_8).strip();
-            }
-            int code = process.waitFor();
-            return code == 0
+            Program.Result result =
+                    Program.of("timeout", "-s", "KILL", TIMEOUT_SECONDS, script, "repair")
+                            .environment(Map.of("SAFEVAR", home.var().toString()))
+                            .mergeErrors()
+                            .run(Deadline.UNLIMITED);
+            String output = result.output().strip();
+            return result.succeeded()
                     ? output
                     : "the ports may be closed (exit code %d: %s); run %s add"
-                            .formatted(code, output, script);
+                            .formatted(result.code(), output, script);
         } catch (IOException e) {
             return "%s cannot be run: %s".formatted(script, e.getMessage());
         }

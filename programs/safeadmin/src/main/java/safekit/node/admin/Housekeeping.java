@@ -6,11 +6,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.User;
+import safekit.linux.concurrent.PeriodicTask;
 import safekit.linux.file.FileWriters;
 import safekit.linux.file.SpaceReserve;
 import safekit.linux.process.CappedFile;
@@ -51,14 +49,7 @@ final class Housekeeping {
 
     /** Starts a thread that runs as long as safeadmin. */
     static void start(Home home) {
-        var threads = Thread.ofPlatform().name("housekeeping").daemon().factory();
-        Future<?> _ =
-                Executors.newSingleThreadScheduledExecutor(threads)
-                        .scheduleWithFixedDelay(
-                                new Housekeeping(home)::run,
-                                0,
-                                INTERVAL.toMillis(),
-                                TimeUnit.MILLISECONDS);
+        new PeriodicTask("housekeeping", INTERVAL, new Housekeeping(home)::run).start();
     }
 
     private void run() {

@@ -5,6 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
 import safekit.linux.client.HttpCaller;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.file.SpaceReserve;
 import safekit.linux.process.OomProtection;
 import safekit.linux.process.ProcessIdentity;
@@ -39,7 +41,7 @@ public final class Main {
             System.err.println("usage: safeadmin SAFE SAFEVAR");
             System.exit(2);
         }
-        // Java must not keep addresses of names: each look-up is to find the present one.
+        // Disable the DNS cache, so that each lookup finds the current address.
         Security.setProperty("networkaddress.cache.ttl", "0");
         Security.setProperty("networkaddress.cache.negative.ttl", "0");
         HttpCaller.allowHostHeader();
@@ -83,27 +85,16 @@ public final class Main {
         Path htdocs = home.safe().resolve("web/htdocs");
         PublicPages pages = PublicPages.open(PublicPages.PORT, htdocs, daemon, daemon::webRoute);
         ServiceManager systemd = ServiceManager.ofThisProcess();
-        Runtime.getRuntime()
-                .addShutdownHook(
-                        Thread.ofPlatform()
-                                .name("shutdown")
-                                .unstarted(
-                                        () -> {
-                                            systemd.stopping();
-                                            end(daemon, server, pages);
-                                        }));
+        Thread hook = Threads.unstarted("shutdown", () -> end(systemd, daemon, server, pages));
+        Runtime.getRuntime().addShutdownHook(hook);
         systemd.ready(daemon::awaitDecision);
         System.err.println("safeadmin answers on " + home.controlSocket());
-        try {
-            Thread.currentThread().join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Interrupts.run(() -> Thread.currentThread().join());
     }
 
     private static Daemon.Parts parts(Home home) {
-        var warden = new StoppedModules(home, new Modules(home), Main::anchorHolds);
-        return new Daemon.Parts(Launcher.java(), warden, warden, new StoredRecords(home));
+        var stopped = new StoppedModules(home, new Modules(home), Main::anchorHolds);
+        return new Daemon.Parts(Launcher.java(), stopped, stopped, new StoredRecords(home));
     }
 
     /**
@@ -114,7 +105,9 @@ public final class Main {
         return setup.config().rfs() != null;
     }
 
-    private static void end(Daemon daemon, LocalServer server, PublicPages pages) {
+    private static void end(
+            ServiceManager systemd, Daemon daemon, LocalServer server, PublicPages pages) {
+        systemd.stopping();
         int code = 0;
         try {
             daemon.shutdown(System.err::println);

@@ -1,7 +1,6 @@
 package safekit.node.admin.arbiter;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -28,6 +27,7 @@ import safekit.core.ha.protection.ArbiterLock;
 import safekit.core.ha.protection.LockAnswer;
 import safekit.core.ha.protection.LockRequest;
 import safekit.core.ha.protection.StoredLock;
+import safekit.linux.concurrent.Interrupts;
 import safekit.linux.file.DurableFile;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.operation.Call;
@@ -202,13 +202,8 @@ public final class LockStore {
                     Code.INVALID_ARGUMENT, "'%s' is not a module name".formatted(module));
         }
         Entry entry = entries.computeIfAbsent(module, _ -> new Entry());
-        try {
-            if (entry.mutex.tryLock(BUSY_SECONDS, TimeUnit.SECONDS)) {
-                return entry;
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("safeadmin is shutting down");
+        if (Interrupts.orFail(module, () -> entry.mutex.tryLock(BUSY_SECONDS, TimeUnit.SECONDS))) {
+            return entry;
         }
         throw new CommandFailed(Code.BUSY, "a write to %s hangs".formatted(directory));
     }

@@ -1,7 +1,6 @@
 package safekit.node.admin.arbiter;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -9,12 +8,13 @@ import java.util.UUID;
 import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.BucketUrl;
 import safekit.core.config.module.network.Arbiter;
+import safekit.linux.concurrent.Poll;
+import safekit.linux.concurrent.Threads;
 import safekit.node.bucket.Bucket;
 import safekit.node.bucket.BucketAccess;
 import safekit.node.bucket.LockLocation;
@@ -148,7 +148,7 @@ final class StoreTrial implements AutoCloseable {
         var start = new CyclicBarrier(peer == null ? WRITERS : WRITERS + 1);
         var writes = new HashMap<String, Future<Boolean>>();
         String theirs = unique();
-        try (ExecutorService threads = Executors.newFixedThreadPool(start.getParties())) {
+        try (ExecutorService threads = Threads.pool("store trial")) {
             for (Bucket writer : writers) {
                 String text = unique();
                 Request<Boolean> write = () -> writer.replace(name, expected, text);
@@ -179,7 +179,7 @@ final class StoreTrial implements AutoCloseable {
     private boolean compete(CyclicBarrier start, Duration delay, Request<Boolean> write)
             throws IOException, InterruptedException, BrokenBarrierException {
         start.await();
-        Thread.sleep(delay);
+        Poll.sleep(delay);
         try {
             return write.send();
         } catch (Bucket.Throttled _) {
@@ -256,13 +256,8 @@ final class StoreTrial implements AutoCloseable {
         return request.send();
     }
 
-    private void pauseIfThrottled() throws IOException {
-        try {
-            Thread.sleep(isThrottled ? pause : Duration.ZERO);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
-        }
+    private void pauseIfThrottled() {
+        Poll.pause(isThrottled ? pause : Duration.ZERO);
     }
 
     private static String unique() {

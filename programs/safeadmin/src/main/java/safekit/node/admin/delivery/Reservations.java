@@ -3,11 +3,11 @@ package safekit.node.admin.delivery;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
+import safekit.linux.concurrent.Poll;
 
 /** The deliveries in progress on this node, at most one per module. Thread-safe. */
 final class Reservations {
@@ -40,7 +40,7 @@ final class Reservations {
     void refuseOthers(String module) throws CommandFailed {
         Reservation other = byModule.get(module);
         while (other != null && other.isCatchUp && !other.isIdleFor(CATCH_UP_TIMEOUT)) {
-            LockSupport.parkNanos(POLL.toNanos());
+            Poll.pause(POLL);
             other = byModule.get(module);
         }
         if (other == null) {

@@ -6,12 +6,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.DrillOperations;
+import safekit.api.drill.DrillReply;
 import safekit.core.diagnostics.problem.Fix;
 import safekit.core.diagnostics.problem.Language;
 import safekit.core.diagnostics.problem.Problem;
@@ -25,6 +24,9 @@ import safekit.core.ha.drill.DrillRecovery.Move;
 import safekit.core.ha.drill.DrillStep;
 import safekit.core.ha.drill.DrillView;
 import safekit.core.ha.drill.OutageLog;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Poll;
+import safekit.linux.concurrent.Threads;
 import safekit.node.admin.drill.DrillAgent.Task;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Json;
@@ -272,8 +274,10 @@ final class DrillRun {
         begin(DrillStep.VERIFY);
         var watch = new PairWatch(nodes, List.of());
         var end = new CompletableFuture<Boolean>();
-        var comparison = new FutureTask<>(() -> nodes.ask(setup.secondary(), Task.VERIFY, "", end));
-        Thread.ofPlatform().daemon().name("drill comparison").start(comparison);
+        Future<DrillReply> comparison =
+                Threads.call(
+                        "drill comparison",
+                        () -> nodes.ask(setup.secondary(), Task.VERIFY, "", end));
         try {
             do {
                 pause(SLOW_POLL);
@@ -305,11 +309,11 @@ final class DrillRun {
 
     /** Returns false if it leaves the rest to the {@link DrillKeeper} of each node. */
     private boolean restore() {
-        long deadline = System.nanoTime() + plan.limit(DrillStep.LOSS).multipliedBy(2).toNanos();
+        Deadline deadline = Deadline.after(plan.limit(DrillStep.LOSS).multipliedBy(2));
         try {
-            while (deadline - System.nanoTime() > 0) {
+            while (!deadline.hasPassed()) {
                 // First, so that a command that was just accepted shows in the states.
-                LockSupport.parkNanos(SLOW_POLL.toNanos());
+                Poll.pause(SLOW_POLL);
                 DrillView primary = nodes.view(setup.primary());
                 DrillView secondary = nodes.view(setup.secondary());
                 Move move =
@@ -390,7 +394,7 @@ final class DrillRun {
      * outages.
      */
     private void pause(Duration time) throws DrillStopped {
-        LockSupport.parkNanos(time.toNanos());
+        Poll.pause(time);
         if (call.isAbandoned()) {
             throw DrillStopped.interrupted(phrase("drill.cancelled"));
         }

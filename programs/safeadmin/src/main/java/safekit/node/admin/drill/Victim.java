@@ -6,11 +6,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.application.MonitoredProcess;
 import safekit.core.ha.drill.DrillPlan;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Poll;
 import safekit.linux.process.ProcessEntry;
 import safekit.linux.process.ProcessTable;
 import safekit.linux.process.Signals;
@@ -19,7 +20,7 @@ import safekit.node.errd.ModuleServices;
 
 /** The process or service that a drill kills, and its processes on this node. */
 record Victim(MonitoredProcess monitored, List<ProcessEntry> processes) {
-    private static final Duration TO_DIE = Duration.ofSeconds(10);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(20);
     private static final Set<String> OWN =
             Set.of("safekit.node.admin.Main", "safekit.node.module.Main");
@@ -48,14 +49,11 @@ record Victim(MonitoredProcess monitored, List<ProcessEntry> processes) {
         for (ProcessEntry process : processes) {
             boolean _ = Signals.send(process, Signals.KILL);
         }
-        long begun = System.nanoTime();
+        Deadline deadline = Deadline.after(EXIT_TIMEOUT);
         for (ProcessEntry process : processes) {
-            while (lives(process)) {
-                if (System.nanoTime() - begun > TO_DIE.toNanos()) {
-                    throw new IOException(
-                            "process %d has not ended after SIGKILL".formatted(process.id()));
-                }
-                LockSupport.parkNanos(POLL.toNanos());
+            if (!Poll.until(deadline.remaining(), POLL, () -> !lives(process))) {
+                throw new IOException(
+                        "process %d has not ended after SIGKILL".formatted(process.id()));
             }
         }
     }

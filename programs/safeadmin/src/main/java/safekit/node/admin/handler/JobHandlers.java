@@ -1,8 +1,7 @@
 package safekit.node.admin.handler;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import safekit.api.Access;
 import safekit.api.CommandFailed;
 import safekit.api.Operation;
@@ -13,6 +12,8 @@ import safekit.api.catalog.JobOperations;
 import safekit.api.job.JobList;
 import safekit.api.job.JobReport;
 import safekit.api.job.JobSummary;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Interrupts;
 import safekit.node.admin.job.Job;
 import safekit.node.admin.job.Jobs;
 import safekit.node.admin.operation.Call;
@@ -42,25 +43,19 @@ public record JobHandlers(Jobs jobs) {
 
     private JobReport await(Call call) throws IOException, CommandFailed {
         Job job = job(call);
-        long limit = TimeUnit.SECONDS.toNanos(call.get(JobOperations.TIMEOUT));
-        long begun = System.nanoTime();
-        try {
-            while (true) {
-                JobReport report = job.awaitEnd(PROGRESS_INTERVAL_MILLIS);
-                boolean timeIsUp = limit > 0 && System.nanoTime() - begun >= limit;
-                if (report.job().state() != JobSummary.State.RUNNING
-                        || timeIsUp
-                        || call.isAbandoned()) {
-                    return report;
-                }
-                Progress progress = report.progress();
-                if (progress != null) {
-                    call.progress(progress);
-                }
+        int seconds = call.get(JobOperations.TIMEOUT);
+        Deadline end = seconds > 0 ? Deadline.after(Duration.ofSeconds(seconds)) : Deadline.never();
+        while (true) {
+            JobReport report =
+                    Interrupts.orFail("the job", () -> job.awaitEnd(PROGRESS_INTERVAL_MILLIS));
+            boolean running = report.job().state() == JobSummary.State.RUNNING;
+            if (!running || end.hasPassed() || call.isAbandoned()) {
+                return report;
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("safeadmin is stopping");
+            Progress progress = report.progress();
+            if (progress != null) {
+                call.progress(progress);
+            }
         }
     }
 

@@ -15,6 +15,7 @@ import safekit.core.config.module.OtherModule;
 import safekit.core.config.module.address.LocalAddress;
 import safekit.core.diagnostics.message.CommandText;
 import safekit.linux.net.AddressProbe;
+import safekit.linux.process.Program;
 import safekit.node.admin.install.ModuleContexts;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.install.NewDirectory;
@@ -162,29 +163,18 @@ public record LocalChecks(Home home, Modules modules) {
                     "the service %1$s belongs to the module %2$s: use another service, or first remove this one from %2$s"
                             .formatted(service, owner));
         }
-        Process asked =
-                new ProcessBuilder("systemctl", "cat", "--", service)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start();
-        try {
-            if (!asked.waitFor(SYSTEMCTL_TIMEOUT)) {
-                asked.destroyForcibly();
-                throw new CommandFailed(
-                        Code.TIMEOUT,
-                        "systemctl cat %s did not answer within %d s"
-                                .formatted(service, SYSTEMCTL_TIMEOUT.toSeconds()));
-            }
-            if (asked.exitValue() != 0) {
-                throw new CommandFailed(
-                        Code.NOT_FOUND,
-                        "systemd has no service '%s': systemctl list-unit-files --type=service"
-                                        .formatted(service)
-                                + " lists all");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
+        Program.Result unit = Program.of("systemctl", "cat", "--", service).run(SYSTEMCTL_TIMEOUT);
+        if (unit.killed()) {
+            throw new CommandFailed(
+                    Code.TIMEOUT,
+                    "systemctl cat %s did not answer within %d s"
+                            .formatted(service, SYSTEMCTL_TIMEOUT.toSeconds()));
+        }
+        if (!unit.succeeded()) {
+            throw new CommandFailed(
+                    Code.NOT_FOUND,
+                    "systemd has no service '%s': systemctl list-unit-files --type=service lists all"
+                            .formatted(service));
         }
     }
 }

@@ -13,6 +13,7 @@ import safekit.api.catalog.InitOperations;
 import safekit.core.base.Check;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.core.protocol.wire.ClusterKey;
+import safekit.linux.concurrent.Deadline;
 import safekit.node.cluster.OwnNode;
 import safekit.node.local.Answer;
 
@@ -36,15 +37,14 @@ final class Invitation implements Answer.Handler {
     private static final Set<String> ALLOWED =
             Set.of(ClusterOperations.RECEIVE.name(), InitOperations.CHECK_HERE.name());
 
-    /** Letters and digits that nobody takes for each other. */
-    private static final String SIGNS = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
+    /** Letters and digits that are hard to confuse. */
+    private static final String ALPHABET = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
 
     private static final int LENGTH = 16;
     private static final int GROUP = 4;
 
     private final String code;
-    private final Duration valid;
-    private final long begun = System.nanoTime();
+    private final Deadline expiry;
     private final Answer.Handler here;
 
     /**
@@ -53,12 +53,12 @@ final class Invitation implements Answer.Handler {
      */
     Invitation(Answer.Handler here, Duration valid) {
         this.here = here;
-        this.valid = valid;
+        expiry = Deadline.after(valid);
         var random = new SecureRandom();
         var text = new StringBuilder();
         for (int i = 0; i < LENGTH; i++) {
             text.append(i > 0 && i % GROUP == 0 ? "-" : "");
-            text.append(SIGNS.charAt(random.nextInt(SIGNS.length())));
+            text.append(ALPHABET.charAt(random.nextInt(ALPHABET.length())));
         }
         code = text.toString();
     }
@@ -68,7 +68,7 @@ final class Invitation implements Answer.Handler {
         return code;
     }
 
-    /** The key that follows from a code. Dashes, blanks and small letters do no harm. */
+    /** Derives the key from a code, ignoring dashes, spaces and case. */
     static ClusterKey key(String code) {
         String signs = code.toUpperCase(Locale.ROOT).replaceAll("[^0-9A-Z]", "");
         try {
@@ -83,12 +83,12 @@ final class Invitation implements Answer.Handler {
 
     @Override
     public int answer(Request request, Answer answer) throws IOException {
-        String verb = request.arguments().isEmpty() ? "" : request.arguments().getFirst();
-        if (System.nanoTime() - begun > valid.toNanos()) {
+        String operation = request.arguments().isEmpty() ? "" : request.arguments().getFirst();
+        if (expiry.hasPassed()) {
             answer.error("the code has expired: run safekit cluster invite again");
             return 1;
         }
-        if (verb.equals(WHO)) {
+        if (operation.equals(WHO)) {
             answer.line(OwnNode.shortName());
             OwnNode.localAddresses()
                     .forEach(each -> answer.line(each.address() + "/" + each.prefixLength()));
@@ -97,7 +97,7 @@ final class Invitation implements Answer.Handler {
             }
             return 0;
         }
-        if (!ALLOWED.contains(verb)) {
+        if (!ALLOWED.contains(operation)) {
             answer.error(NOT_ALLOWED);
             return 1;
         }

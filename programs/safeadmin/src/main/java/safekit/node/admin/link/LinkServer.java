@@ -11,18 +11,20 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import safekit.api.catalog.LockOperations;
 import safekit.core.protocol.bytes.Refused;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.core.protocol.wire.ClusterKey;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Poll;
+import safekit.linux.concurrent.Threads;
 import safekit.node.local.Answer;
 import safekit.node.local.LinkConnection;
 import safekit.node.local.RequestLoop;
 
 /**
- * Answers the daemons of the other nodes, on the port of the cluster. Only who has the key of the
- * cluster is heard, and that is root on another node.
+ * Answers the daemons of the other nodes, on the port of the cluster. It accepts only callers that
+ * have the cluster key, which means root on another node.
  */
 public final class LinkServer implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(LinkServer.class.getName());
@@ -43,7 +45,8 @@ public final class LinkServer implements AutoCloseable {
     private static final Duration TO_AUTHENTICATE = Duration.ofSeconds(30);
 
     private static final String DEADLINE = "deadline=";
-    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration CLOSE_CHECK = Duration.ofMillis(20);
 
     private final InetSocketAddress address;
     private final ClusterKey key;
@@ -67,11 +70,11 @@ public final class LinkServer implements AutoCloseable {
         this.key = key;
         this.handler = handler;
         listener = ServerSocketChannel.open();
-        accepting = Thread.ofPlatform().name("accept nodes").daemon().start(this::listen);
+        accepting = Threads.start("accept nodes", this::listen);
     }
 
     private void listen() {
-        boolean told = false;
+        boolean logged = false;
         while (!closed) {
             try {
                 if (listener.getLocalAddress() == null) {
@@ -81,15 +84,15 @@ public final class LinkServer implements AutoCloseable {
             } catch (AsynchronousCloseException e) {
                 return;
             } catch (IOException e) {
-                if (!told && !closed) {
+                if (!logged && !closed) {
                     LOG.log(
                             System.Logger.Level.ERROR,
                             "other nodes cannot give commands here: TCP port {0}: {1}",
                             Integer.toString(address.getPort()),
                             e.getMessage());
-                    told = true;
+                    logged = true;
                 }
-                LockSupport.parkNanos(PAUSE_NANOS);
+                Poll.until(RETRY_INTERVAL, CLOSE_CHECK, () -> closed);
             }
         }
     }
@@ -97,7 +100,7 @@ public final class LinkServer implements AutoCloseable {
     private void begin(SocketChannel socket) throws IOException {
         pending.add(socket);
         try {
-            Thread.ofPlatform().name("serve a node").daemon().start(() -> serve(socket));
+            Threads.start("serve a node", () -> serve(socket));
         } catch (OutOfMemoryError noThread) {
             boolean _ = pending.remove(socket);
             socket.close();
@@ -133,7 +136,7 @@ public final class LinkServer implements AutoCloseable {
                 answer);
     }
 
-    private void serve(SocketChannel socket) {
+    private void serve(SocketChannel socket) throws InterruptedException {
         long connected = System.nanoTime();
         try (socket;
                 LinkConnection connection = LinkConnection.answer(socket, key, toAuthenticate)) {
@@ -147,8 +150,6 @@ public final class LinkServer implements AutoCloseable {
             }
         } catch (IOException | Refused e) {
             LOG.log(System.Logger.Level.DEBUG, "a connection ended: {0}", e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         } finally {
             boolean _ = pending.remove(socket);
         }
@@ -192,12 +193,9 @@ public final class LinkServer implements AutoCloseable {
         closed = true;
         try {
             listener.close();
-            LockSupport.unpark(accepting);
-            accepting.join(); // Until then the kernel may still accept a caller.
+            Interrupts.run(accepting::join); // Until then the kernel may still accept a caller.
         } catch (IOException e) {
             LOG.log(System.Logger.Level.WARNING, "the port for other nodes: {0}", e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 }

@@ -15,8 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +26,8 @@ import safekit.core.diagnostics.notification.ProblemTracker.Tracked;
 import safekit.core.diagnostics.notification.Spool;
 import safekit.core.diagnostics.notification.StatusView;
 import safekit.core.diagnostics.status.ProblemPayload;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.PeriodicTask;
 import safekit.linux.file.DurableFile;
 import safekit.linux.file.SpaceReserve;
 import safekit.node.admin.install.Modules;
@@ -58,15 +58,15 @@ final class Collector implements AutoCloseable {
     private final SenderService service;
     private final Notifications.StatusSource status;
     private final Supplier<@Nullable String> console;
-    private final CountDownLatch closed = new CountDownLatch(1);
-    private final long started = System.nanoTime();
+    private final PeriodicTask task = new PeriodicTask("notifications", TICK, this::run);
+    private final Deadline startup = Deadline.after(STARTUP);
     private final Map<String, Change> changes = new HashMap<>();
     private volatile @Nullable String error;
     private @Nullable String logError;
     private State state = new State(0, Map.of(), List.of());
     private @Nullable List<ProblemPayload> published;
-    private long lastPass = started - IDLE_INTERVAL.toNanos();
-    private long lastRefresh = started;
+    private Deadline nextPass = Deadline.after(Duration.ZERO);
+    private Deadline nextRefresh = Deadline.after(REFRESH_INTERVAL);
 
     /**
      * What is stored between two runs of safeadmin.
@@ -75,7 +75,7 @@ final class Collector implements AutoCloseable {
      */
     public record State(long sinceMicros, Map<String, LogPosition> logs, List<Tracked> problems) {}
 
-    private record Change(String stamp, long nanos) {}
+    private record Change(String stamp, Deadline busy) {}
 
     Collector(
             Home home,
@@ -89,7 +89,7 @@ final class Collector implements AutoCloseable {
     }
 
     void start() {
-        Thread.ofPlatform().name("notifications").daemon().start(this::run);
+        task.startAfter(TICK);
     }
 
     /** Why the last attempt to collect has failed; null if it has not. */
@@ -98,18 +98,12 @@ final class Collector implements AutoCloseable {
     }
 
     private void run() {
-        try {
-            while (!closed.await(TICK.toMillis(), TimeUnit.MILLISECONDS)) {
-                Active active = service.active();
-                String failure = active == null ? null : attempt(active);
-                if (failure != null && !failure.equals(error)) {
-                    LOG.log(System.Logger.Level.ERROR, "notifications: {0}", failure);
-                }
-                error = failure;
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        Active active = service.active();
+        String failure = active == null ? null : attempt(active);
+        if (failure != null && !failure.equals(error)) {
+            LOG.log(System.Logger.Level.ERROR, "notifications: {0}", failure);
         }
+        error = failure;
     }
 
     private @Nullable String attempt(Active active) {
@@ -117,16 +111,17 @@ final class Collector implements AutoCloseable {
             if (state.sinceMicros() != active.sinceMicros()) {
                 state = load(active.sinceMicros());
             }
+            String node = active.settings().node();
             List<LogReader> logs =
                     new Modules(home)
                             .installed().keySet().stream()
-                                    .map(name -> new LogReader(home.module(name), node(active)))
+                                    .map(name -> new LogReader(home.module(name), node))
                                     .filter(reader -> Files.exists(reader.module().log()))
                                     .toList();
             List<LogReader> busy = logs.stream().filter(this::isBusy).toList();
-            if (!busy.isEmpty() || hasPassed(lastPass, IDLE_INTERVAL)) {
+            if (!busy.isEmpty() || nextPass.hasPassed()) {
                 collect(active, logs, busy);
-                lastPass = System.nanoTime();
+                nextPass = Deadline.after(IDLE_INTERVAL);
             }
             return logError;
         } catch (IOException | CommandFailed | RuntimeException e) {
@@ -135,18 +130,14 @@ final class Collector implements AutoCloseable {
         }
     }
 
-    private static String node(Active active) {
-        return active.settings().node();
-    }
-
     private boolean isBusy(LogReader log) {
         String stamp = log.stamp();
         Change last = changes.get(log.module().name());
         if (last == null || !last.stamp().equals(stamp)) {
-            changes.put(log.module().name(), new Change(stamp, System.nanoTime()));
+            changes.put(log.module().name(), new Change(stamp, Deadline.after(BUSY)));
             return true;
         }
-        return !hasPassed(last.nanos(), BUSY);
+        return !last.busy().hasPassed();
     }
 
     private void collect(Active active, List<LogReader> all, List<LogReader> busy)
@@ -173,7 +164,7 @@ final class Collector implements AutoCloseable {
                             view,
                             OffsetDateTime.now(ZoneId.systemDefault()),
                             alarms.stream().map(Notification::module).collect(Collectors.toSet()),
-                            !hasPassed(started, STARTUP));
+                            !startup.hasPassed());
             events.addAll(step.events());
             tracked = step.tracked();
         }
@@ -233,14 +224,12 @@ final class Collector implements AutoCloseable {
 
     /** Tells safenotif what is still wrong, and that safeadmin is alive. */
     private void publish(List<ProblemPayload> problems, Active active) throws IOException {
-        boolean periodic = hasPassed(lastRefresh, REFRESH_INTERVAL);
+        boolean periodic = nextRefresh.hasPassed();
         if (periodic || !problems.equals(published)) {
             Path file = home.var().resolve(Spool.PROBLEMS);
             Path draft = file.resolveSibling(".problems");
-            String json =
-                    Json.write(
-                            new Spool.Problems(
-                                    System.currentTimeMillis(), problems, console.get()));
+            var open = new Spool.Problems(System.currentTimeMillis(), problems, console.get());
+            String json = Json.write(open);
             SpaceReserve.write(draft, () -> Files.writeString(draft, json));
             Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));
             Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
@@ -252,7 +241,7 @@ final class Collector implements AutoCloseable {
                 delivered = Math.min(delivered, service.progress(each).delivered());
             }
             service.queue().prune(delivered);
-            lastRefresh = System.nanoTime();
+            nextRefresh = Deadline.after(REFRESH_INTERVAL);
         }
     }
 
@@ -271,12 +260,8 @@ final class Collector implements AutoCloseable {
         return new State(sinceMicros, Map.of(), List.of());
     }
 
-    private static boolean hasPassed(long sinceNanos, Duration duration) {
-        return System.nanoTime() - sinceNanos >= duration.toNanos();
-    }
-
     @Override
     public void close() {
-        closed.countDown();
+        task.close();
     }
 }

@@ -1,13 +1,13 @@
 package safekit.node.admin.notification;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import safekit.core.diagnostics.notification.Spool;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.process.Program;
 import safekit.node.admin.operation.Json;
 import safekit.node.home.Home;
 
@@ -35,35 +35,20 @@ record Tools(Home home) {
         return results;
     }
 
-    /** The input and the error output fit into a pipe. */
     private String run(String input, String program, List<String> arguments) throws IOException {
-        var builder = new ProcessBuilder("timeout", "-k", "5", String.valueOf(TIMEOUT.toSeconds()));
-        builder.command().add(home.bin().resolve(program).toString());
-        builder.command().addAll(arguments);
-        builder.environment().put("SAFEVAR", home.var().toString());
-        builder.environment()
-                .keySet()
-                .removeAll(List.of("JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS"));
-        Process process = builder.start();
-        try (var out = process.getInputStream();
-                var errors = process.getErrorStream()) {
-            try (OutputStream in = process.getOutputStream()) {
-                in.write(input.getBytes(StandardCharsets.UTF_8));
-            }
-            String output = new String(out.readAllBytes(), StandardCharsets.UTF_8);
-            int code = process.waitFor();
-            if (code != 0) {
-                String cause =
-                        new String(errors.readAllBytes(), StandardCharsets.UTF_8)
-                                .lines()
-                                .findFirst()
-                                .orElse(code == 124 ? "timeout" : "exit code " + code);
-                throw new IOException(program + " failed: " + cause.replaceFirst("^Error: ", ""));
-            }
-            return output;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for " + program);
+        String path = home.bin().resolve(program).toString();
+        Program.Result result =
+                Program.of("timeout", "-k", "5", String.valueOf(TIMEOUT.toSeconds()), path)
+                        .arguments(arguments)
+                        .environment(Map.of("SAFEVAR", home.var().toString()))
+                        .withoutJavaOptions()
+                        .input(input)
+                        .run(Deadline.UNLIMITED);
+        if (!result.succeeded()) {
+            String end = result.code() == 124 ? "timeout" : "exit code " + result.code();
+            String cause = result.errors().lines().findFirst().orElse(end);
+            throw new IOException(program + " failed: " + cause.replaceFirst("^Error: ", ""));
         }
+        return result.output();
     }
 }

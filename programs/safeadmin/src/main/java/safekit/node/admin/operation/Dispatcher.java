@@ -18,6 +18,7 @@ import safekit.api.Result;
 import safekit.api.Role;
 import safekit.api.catalog.Catalog;
 import safekit.core.protocol.local.LocalMessage.Request;
+import safekit.linux.concurrent.Threads;
 import safekit.node.admin.job.Job;
 import safekit.node.admin.job.Jobs;
 import safekit.node.admin.proxy.Records;
@@ -236,7 +237,7 @@ public final class Dispatcher {
 
     private static void inBackground(Job job, Runnable work) {
         try {
-            Thread.ofPlatform().name("job " + job.summary().id()).daemon().start(work);
+            Threads.start("job " + job.summary().id(), work::run);
         } catch (OutOfMemoryError noThread) {
             job.fail(Problem.of(Problem.Code.BUSY, "safeadmin cannot start another thread"));
         }

@@ -20,6 +20,7 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.network.Heart;
 import safekit.core.config.module.service.Mode;
 import safekit.core.ha.farm.MemberTable;
+import safekit.linux.concurrent.Threads;
 import safekit.node.admin.install.Modules;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterCommands;
@@ -47,10 +48,7 @@ public final class MirrorPairs {
     /** The cluster when the pairs were last worked out; null before the first time. */
     private @Nullable ClusterConfig known;
 
-    /**
-     * Works out the pairs in the background. One run goes on and two at most wait. More need not
-     * wait, because each sees all news so far.
-     */
+    /** Updates the pairs in the background. A short queue suffices: each run sees all changes. */
     private final ThreadPoolExecutor later =
             new ThreadPoolExecutor(
                     0,
@@ -58,7 +56,7 @@ public final class MirrorPairs {
                     1,
                     TimeUnit.SECONDS,
                     new ArrayBlockingQueue<>(2),
-                    Thread.ofPlatform().name("pairs").daemon().factory(),
+                    Threads.factory("pairs"),
                     new ThreadPoolExecutor.DiscardPolicy());
 
     /**
@@ -77,7 +75,7 @@ public final class MirrorPairs {
         this.changed = changed;
     }
 
-    /** Called when other nodes tell something new. Looks again soon, and keeps nobody waiting. */
+    /** Called when the table of another node has changed. Does not block. */
     public void heard() {
         later.execute(this::turn);
     }
@@ -119,10 +117,7 @@ public final class MirrorPairs {
         return news;
     }
 
-    /**
-     * Writes the new names of nodes into the stored pairs: a renamed node is still the node of its
-     * pairs.
-     */
+    /** Updates the stored pairs, because a renamed node remains a member of them. */
     private void rename(ClusterChange change, String own) throws IOException {
         for (String name : modules.configured()) {
             KeptPair kept = KeptPair.read(home.module(name));
@@ -182,9 +177,7 @@ public final class MirrorPairs {
         return pairs;
     }
 
-    /**
-     * For each mirror of this node the position of its other node, for {@link MemberTable#peers}.
-     */
+    /** The position of each mirror's peer in the cluster, for {@link MemberTable#peers}. */
     public Map<String, Integer> peers() throws IOException {
         var peers = new TreeMap<String, Integer>();
         Cluster applied = cluster.current();

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Done;
@@ -19,6 +18,8 @@ import safekit.core.diagnostics.status.Member;
 import safekit.core.ha.farm.MemberTable;
 import safekit.core.ha.maintenance.Announcement;
 import safekit.core.ha.maintenance.DrainPlan;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Poll;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.maintenance.MaintenanceKeeper;
 import safekit.node.admin.operation.Call;
@@ -78,17 +79,16 @@ public record DrainHandlers(DaemonContext context, MaintenanceKeeper keeper) {
     }
 
     private DrainPlan acceptedPlan() throws IOException, CommandFailed {
-        long deadline = System.nanoTime() + PLAN_TIMEOUT.toNanos();
+        Deadline deadline = Deadline.after(PLAN_TIMEOUT);
         DrainPlan plan = plan();
         while (!plan.refusals().isEmpty()) {
-            if (System.nanoTime() - deadline > 0) {
+            if (!Poll.again(deadline, POLL)) {
                 throw new CommandFailed(
                                 Problem.Code.CONFLICT,
                                 "this node cannot be drained. "
                                         + String.join("; ", plan.refusals()))
                         .advise("For the next step: %s", "safekit status");
             }
-            LockSupport.parkNanos(POLL.toNanos());
             plan = plan();
         }
         return plan;
@@ -130,11 +130,11 @@ public record DrainHandlers(DaemonContext context, MaintenanceKeeper keeper) {
 
     /** Waits until another node runs the application, and returns its name. */
     private String awaitSwitchover(String module) throws IOException, CommandFailed {
-        long deadline = System.nanoTime() + MOVE_TIMEOUT.toNanos();
+        Deadline deadline = Deadline.after(MOVE_TIMEOUT);
         DisplayState here = context.states().of(module);
         while (here.state() != ModuleState.ALONE
                 && here.state() != ModuleState.STOP
-                && System.nanoTime() - deadline < 0) {
+                && !deadline.hasPassed()) {
             for (DrainPlan.Peer peer : peers(module)) {
                 DisplayState there = peer.condition().state();
                 boolean moved = here.state() == ModuleState.SECOND && there.state().serves();
@@ -142,7 +142,7 @@ public record DrainHandlers(DaemonContext context, MaintenanceKeeper keeper) {
                     return peer.node();
                 }
             }
-            LockSupport.parkNanos(POLL.toNanos());
+            Poll.pause(POLL);
             here = context.states().of(module);
         }
         throw new CommandFailed(

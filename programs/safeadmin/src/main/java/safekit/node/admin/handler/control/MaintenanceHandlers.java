@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Operation;
@@ -17,6 +16,8 @@ import safekit.api.catalog.ModuleOperations;
 import safekit.api.control.OverlayDirectories;
 import safekit.core.ha.maintenance.Announcement;
 import safekit.core.ha.maintenance.Window;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Poll;
 import safekit.linux.process.ProcessIdentity;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.maintenance.CommandRuns;
@@ -84,11 +85,10 @@ public record MaintenanceHandlers(
     /** Waits until all reachable nodes of the module have this window or a newer one. */
     private void awaitOthers(String module, Window window, Call call) throws CommandFailed {
         keeper.requireApplied(module);
-        long deadline = System.nanoTime() + CONFIRM_TIMEOUT.toNanos();
+        Deadline deadline = Deadline.after(CONFIRM_TIMEOUT);
         List<String> behind = behind(module, window);
         while ((!behind.isEmpty() || !context.members().isSettled())
-                && System.nanoTime() - deadline < 0) {
-            LockSupport.parkNanos(POLL.toNanos());
+                && Poll.again(deadline, POLL)) {
             behind = behind(module, window);
         }
         for (String node : context.members().silent().keySet()) {

@@ -2,7 +2,6 @@ package safekit.node.admin.handler.control;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
@@ -12,6 +11,7 @@ import safekit.core.diagnostics.why.StartLog;
 import safekit.core.ha.mirror.Command;
 import safekit.core.ha.mirror.Phase;
 import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Poll;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.supervision.Endings;
@@ -74,7 +74,7 @@ record StartDecision(DaemonContext context, String module, long mark, Call call)
                     return;
                 }
             }
-            LockSupport.parkNanos(POLL.toNanos());
+            Poll.pause(POLL);
         }
     }
 
@@ -98,7 +98,7 @@ record StartDecision(DaemonContext context, String module, long mark, Call call)
             if (!begins) {
                 return;
             }
-            LockSupport.parkNanos(POLL.toNanos());
+            Poll.pause(POLL);
         }
     }
 

@@ -2,8 +2,6 @@ package safekit.node.admin.handler.control;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
@@ -14,6 +12,8 @@ import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.service.Mode;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.concurrent.Poll;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
@@ -43,8 +43,8 @@ public record WaitHandlers(DaemonContext context) {
 
     private ReachedState waitStart(Call call) throws IOException, CommandFailed {
         String name = context.configured(call).name();
-        long limit = context.settings().timeout(name).plus(Transition.BLOCKED_MARGIN).toNanos();
-        long[] lastUnblocked = {System.nanoTime()};
+        Duration limit = context.settings().timeout(name).plus(Transition.BLOCKED_MARGIN);
+        Deadline[] blocked = {Deadline.after(limit)};
         return await(
                 call,
                 now -> {
@@ -52,8 +52,8 @@ public record WaitHandlers(DaemonContext context) {
                         throw new Endings(context.records()).failure(name, "does not run");
                     }
                     if (!now.equals(BLOCKED)) {
-                        lastUnblocked[0] = System.nanoTime();
-                    } else if (System.nanoTime() - lastUnblocked[0] > limit) {
+                        blocked[0] = Deadline.after(limit);
+                    } else if (blocked[0].hasPassed()) {
                         throw new CommandFailed(
                                         Problem.Code.TIMEOUT, "the module %s waits".formatted(name))
                                 .advise("%s tells for what", "safekit why -m " + name);
@@ -108,20 +108,20 @@ public record WaitHandlers(DaemonContext context) {
     private ReachedState await(Call call, Goal goal) throws IOException, CommandFailed {
         String name = context.configured(call).name();
         int seconds = call.get(ControlOperations.TIMEOUT);
-        long begun = System.nanoTime();
+        Deadline deadline = Deadline.after(Duration.ofSeconds(seconds));
         var resync = new ResyncProgress(context, call);
         while (!call.isAbandoned()) {
             DisplayState now = context.states().of(name);
             if (goal.isReached(now)) {
                 return new ReachedState(name, now.state(), now.substate());
             }
-            if (seconds > 0 && System.nanoTime() - begun > TimeUnit.SECONDS.toNanos(seconds)) {
+            if (seconds > 0 && deadline.hasPassed()) {
                 throw new CommandFailed(
                         Problem.Code.TIMEOUT,
                         "the module %s is still %s after %d s".formatted(name, now, seconds));
             }
             resync.update(now);
-            LockSupport.parkNanos(POLL.toNanos());
+            Poll.pause(POLL);
         }
         throw new CommandFailed(Problem.Code.CANCELLED, "the wait was cancelled");
     }

@@ -1,7 +1,6 @@
 package safekit.node.admin.handler.draft;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import safekit.api.CommandFailed;
@@ -13,6 +12,7 @@ import safekit.core.config.Parsed;
 import safekit.core.config.module.ModuleReader;
 import safekit.core.config.module.network.Fencing;
 import safekit.core.config.xml.XmlBytes;
+import safekit.linux.concurrent.Interrupts;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.install.FenceDevices;
 import safekit.node.admin.install.Modules;
@@ -48,11 +48,8 @@ public record FencingHandlers(DaemonContext context) {
                             "install it with %s or %s",
                             "apt install fence-agents", "dnf install fence-agents-all");
         }
-        try {
-            return new FenceAgents(List.of(agent), FenceAgent.find(agent).metadata().settings());
-        } catch (InterruptedException e) {
-            throw interrupted();
-        }
+        var metadata = Interrupts.orFail("the fence agent", FenceAgent.find(agent)::metadata);
+        return new FenceAgents(List.of(agent), metadata.settings());
     }
 
     private static void storeSecret(Call call) throws IOException, CommandFailed {
@@ -107,20 +104,17 @@ public record FencingHandlers(DaemonContext context) {
         }
     }
 
-    private static void query(FenceDevice device, String own, Call call)
-            throws IOException, CommandFailed {
+    private static void query(FenceDevice device, String own, Call call) throws CommandFailed {
         String peer = device.node();
         FenceDevice.Power power;
         try {
-            power = device.status();
+            power = Interrupts.orFail("the fence agent", device::status);
         } catch (IOException failed) {
             throw new CommandFailed(
                             Code.FAILED,
                             "%s cannot query the fence device of %s".formatted(own, peer))
                     .because(String.valueOf(failed.getMessage()))
                     .advise("check the device's address and credentials, and test again");
-        } catch (InterruptedException e) {
-            throw interrupted();
         }
         if (power == FenceDevice.Power.OFF) {
             throw new CommandFailed(
@@ -130,10 +124,5 @@ public record FencingHandlers(DaemonContext context) {
                             "if that node is running, the device controls another machine: correct its parameters");
         }
         call.step("%s can query the fence device of %s".formatted(own, peer));
-    }
-
-    private static InterruptedIOException interrupted() {
-        Thread.currentThread().interrupt();
-        return new InterruptedIOException("the fence agent was interrupted");
     }
 }

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
@@ -20,6 +19,7 @@ import safekit.api.monitoring.LogMessage;
 import safekit.api.monitoring.StateExplanation;
 import safekit.core.diagnostics.message.CommandLogLine;
 import safekit.core.diagnostics.why.Chain;
+import safekit.linux.concurrent.Poll;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.DateArgument;
@@ -66,7 +66,7 @@ public record LogHandlers(DaemonContext context) {
                 messages.accept(entry.message());
                 lastId = entry.id();
             }
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            Poll.pause(POLL_INTERVAL);
             entries =
                     context.records()
                             .logAfter(module, lastId, call.has(MonitoringOperations.ALL_LEVELS));

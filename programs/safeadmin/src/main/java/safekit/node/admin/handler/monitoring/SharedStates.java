@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import safekit.core.base.DisplayState;
 import safekit.core.web.RateLimit;
+import safekit.linux.concurrent.Poll;
 
 /**
  * Limits how often network clients make safeadmin ask a module process for its state. Requests that
@@ -51,7 +51,7 @@ public final class SharedStates {
                 if (answer != null && askedAt - arrived > 0) {
                     return answer;
                 }
-                LockSupport.parkNanos(rate.reserve(System.nanoTime()));
+                Poll.pause(Duration.ofNanos(rate.reserve(System.nanoTime())));
                 answer = null;
                 askedAt = System.nanoTime();
                 answer = source.of(module);

@@ -1,7 +1,6 @@
 package safekit.node.admin.handler.monitoring;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +15,8 @@ import safekit.core.config.upgrade.NodeReport;
 import safekit.core.diagnostics.message.CommandText;
 import safekit.core.diagnostics.status.Condition;
 import safekit.core.diagnostics.status.Member;
+import safekit.linux.concurrent.Deadline;
+import safekit.linux.process.Program;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
@@ -84,20 +85,11 @@ public record UpgradeHandlers(DaemonContext context) {
                                                     context.home().safe().toString(),
                                                     path -> Files.exists(Path.of(path)))));
         }
-        Process systemctl =
-                new ProcessBuilder("systemctl", "--no-block", "restart", "safeadmin.service")
-                        .redirectErrorStream(true)
-                        .start();
-        try (var output = systemctl.getInputStream()) {
-            systemctl.getOutputStream().close();
-            String text = new String(output.readAllBytes(), StandardCharsets.UTF_8).strip();
-            if (systemctl.waitFor() != 0) {
-                throw new CommandFailed(Problem.Code.FAILED, "systemctl restart safeadmin")
-                        .because(text);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("safeadmin ends", e);
+        Program restart = Program.of("systemctl", "--no-block", "restart", "safeadmin.service");
+        Program.Result result = restart.mergeErrors().run(Deadline.UNLIMITED);
+        if (!result.succeeded()) {
+            throw new CommandFailed(Problem.Code.FAILED, "systemctl restart safeadmin")
+                    .because(result.output().strip());
         }
     }
 }

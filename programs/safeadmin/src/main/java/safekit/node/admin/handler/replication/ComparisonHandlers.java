@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Problem;
@@ -12,6 +11,7 @@ import safekit.api.Progress;
 import safekit.api.catalog.ReplicationOperations;
 import safekit.api.replication.ResyncEstimate;
 import safekit.api.replication.VerificationReport;
+import safekit.linux.concurrent.Poll;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
@@ -70,7 +70,7 @@ public record ComparisonHandlers(DaemonContext context) {
                 reportProgress(module, call);
             }
             if (page.size() == 1) {
-                LockSupport.parkNanos(POLL.toNanos());
+                Poll.pause(POLL);
             }
         }
         throw new CommandFailed(Problem.Code.CANCELLED, "the wait was cancelled");
