@@ -283,7 +283,7 @@ final class Daemon implements ModuleSight, AutoCloseable {
      */
     public LocalServer open() throws IOException {
         Files.createDirectories(home.cluster());
-        FileModes.restrict(home, modules);
+        Housekeeping.restrictFiles(home, modules);
         configurator.recover();
         receiver.recover();
         drills.load();

@@ -10,7 +10,6 @@ import safekit.node.admin.configure.Services;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.delivery.ArbiterChange;
 import safekit.node.admin.delivery.DeliveryReceiver;
-import safekit.node.admin.delivery.ModuleDelivery;
 import safekit.node.admin.event.EventBus;
 import safekit.node.admin.event.EventHandlers;
 import safekit.node.admin.event.HistoryHandlers;
@@ -33,7 +32,6 @@ import safekit.node.admin.handler.control.StartHandlers;
 import safekit.node.admin.handler.control.StopHandlers;
 import safekit.node.admin.handler.control.SwitchHandlers;
 import safekit.node.admin.handler.control.WaitHandlers;
-import safekit.node.admin.handler.data.AddressHandlers;
 import safekit.node.admin.handler.data.FarmHandlers;
 import safekit.node.admin.handler.data.ImageHandlers;
 import safekit.node.admin.handler.data.ModuleDataHandlers;
@@ -49,12 +47,10 @@ import safekit.node.admin.handler.monitoring.SharedStates;
 import safekit.node.admin.handler.monitoring.StateHandlers;
 import safekit.node.admin.handler.monitoring.StatusHandlers;
 import safekit.node.admin.handler.monitoring.UpgradeHandlers;
-import safekit.node.admin.handler.monitoring.VersionHandlers;
 import safekit.node.admin.handler.monitoring.WhatIfHandlers;
 import safekit.node.admin.handler.replication.ComparisonHandlers;
 import safekit.node.admin.handler.replication.ResyncHandlers;
 import safekit.node.admin.init.FirstModule;
-import safekit.node.admin.init.LocalChecks;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.link.LinkListener;
 import safekit.node.admin.maintenance.CommandRuns;
@@ -75,7 +71,6 @@ record HandlerSetup(DaemonContext context, Handlers handlers) {
         new StateHandlers(context, new SharedStates(context.states()::of)).register(handlers);
         new LogHandlers(context).register(handlers);
         new WhatIfHandlers(context).register(handlers);
-        new VersionHandlers(modules).register(handlers);
         new UpgradeHandlers(context).register(handlers);
         new ProcessHandlers(context.home()).register(handlers);
         new SupportHandlers(context.home()).register(handlers);
@@ -104,10 +99,9 @@ record HandlerSetup(DaemonContext context, Handlers handlers) {
         new ResyncHandlers(context).register(handlers);
         new ComparisonHandlers(context).register(handlers);
         new FarmHandlers(context).register(handlers);
-        new AddressHandlers(context).register(handlers);
         new QuarantineHandlers(context).register(handlers);
         new ModuleDataHandlers(context.modules()).register(handlers);
-        new ImageHandlers(context.modules()).register(handlers);
+        new ImageHandlers(context).register(handlers);
         new LockStore(context.home().arbiter()).register(handlers, context.board());
     }
 
@@ -119,9 +113,8 @@ record HandlerSetup(DaemonContext context, Handlers handlers) {
         var installer = new Installer(services, lock, configurator);
         new InstallHandlers(context, installer, receiver).register(handlers);
         new ConfigHandlers(context.home(), configurator, installer, receiver).register(handlers);
-        new FileHandlers(context.home(), installer, receiver).register(handlers);
-        new DeliveryHandlers(context.cluster(), new ModuleDelivery(context), receiver)
-                .register(handlers);
+        new FileHandlers(context, installer, receiver).register(handlers);
+        new DeliveryHandlers(context, receiver).register(handlers);
         new ModuleDraftHandlers(context, services).register(handlers);
         new FencingHandlers(context).register(handlers);
         handlers.add(ArbiterOperations.PROTECTION, call -> configurator.protection(call.module()));
@@ -132,13 +125,10 @@ record HandlerSetup(DaemonContext context, Handlers handlers) {
         new ClusterDraftHandlers(context).register(handlers);
         new TopologyHandlers(topology, context.cluster(), listener).register(handlers);
         buckets.register(handlers);
-        var delivery = new ModuleDelivery(context);
-        var arbiter = new ArbiterChange(context, delivery, buckets);
+        var arbiter = new ArbiterChange(context, buckets);
         handlers.addAction(ArbiterOperations.ADD, arbiter::add);
         handlers.addAction(ArbiterOperations.REMOVE, arbiter::remove);
         handlers.addAction(ArbiterOperations.PROBE, _ -> {});
-        var creation = new FirstModule(context, topology, delivery, arbiter);
-        var checks = new LocalChecks(context.home(), context.modules());
-        new InitHandlers(creation, checks, context.modules()).register(handlers);
+        new InitHandlers(context, new FirstModule(context, topology, arbiter)).register(handlers);
     }
 }

@@ -1,9 +1,11 @@
 package safekit.node.admin;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
 import safekit.core.config.module.ModuleConfig;
@@ -14,15 +16,20 @@ import safekit.linux.file.SpaceReserve;
 import safekit.linux.process.CappedFile;
 import safekit.linux.process.ScriptOutput;
 import safekit.node.admin.install.Modules;
+import safekit.node.disk.PrivateFile;
 import safekit.node.home.Home;
 import safekit.node.script.Userlogs;
 
 /**
  * Looks after the space in SAFEVAR. It refills the reserve, and limits the userlogs to which
- * daemons keep writing after their script has ended, whether or not their module runs.
+ * daemons keep writing after their script has ended, whether or not their module runs. At startup
+ * it also restricts the permissions of old files.
  */
 final class Housekeeping {
     private static final System.Logger LOG = System.getLogger(Housekeeping.class.getName());
+    private static final String LOCKED =
+            "{safeadmin.lock,module.lock,log.db,log.db-*,resource.db,resource.db-*}";
+
     private static final Duration INTERVAL = Duration.ofSeconds(2);
 
     /** A script opens its userlog a moment after the file was created. */
@@ -89,5 +96,34 @@ final class Housekeeping {
         }
         long age = System.currentTimeMillis() - file.toFile().lastModified();
         return age < SETTLING_TIME.toMillis() || FileWriters.exist(file) ? sizeBefore : FINAL;
+    }
+
+    /**
+     * Restricts the locks, databases and archives that older versions created with mode 0644. A
+     * failure is only logged: it is no reason to keep the modules from starting.
+     */
+    static void restrictFiles(Home home, Modules modules) {
+        try {
+            var directories = new ArrayList<Path>();
+            directories.add(home.var());
+            modules.installed().keySet().forEach(m -> directories.add(home.module(m).userVar()));
+            for (Path directory : directories) {
+                restrictFiles(directory, LOCKED);
+            }
+            restrictFiles(home.safe().resolve("modules/lastconfig"), "*.safe");
+            restrictFiles(home.applicationModules().resolve("backup"), "*.safe");
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.ERROR, "files cannot be restricted to root: {0}", e);
+        }
+    }
+
+    private static void restrictFiles(Path directory, String glob) throws IOException {
+        if (Files.isDirectory(directory)) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, glob)) {
+                for (Path file : files) {
+                    PrivateFile.restrict(file);
+                }
+            }
+        }
     }
 }

@@ -87,15 +87,8 @@ public final class BucketArguments {
             throw wrong;
         }
         try {
-            return new URI(
-                            scheme,
-                            null,
-                            parts.group(2),
-                            port == usualPort ? -1 : port,
-                            null,
-                            null,
-                            null)
-                    .toString();
+            int shown = port == usualPort ? -1 : port;
+            return new URI(scheme, null, parts.group(2), shown, null, null, null).toString();
         } catch (URISyntaxException e) {
             throw wrong.because(e.getReason());
         }

@@ -102,7 +102,7 @@ public record Buckets(Home home, SharedEntries entries) {
             throws IOException, CommandFailed {
         String node = sessions.isHere(pair.getFirst()) ? pair.getLast() : pair.getFirst();
         try {
-            return TrialPeer.open(node, sessions.open(node), trial.scratch(), call::request);
+            return TrialPeer.open(node, sessions.open(node), trial.scratch(), call);
         } catch (CommandFailed e) {
             boolean isOlder = Refusal.UNKNOWN_OPERATION.isIn(e.sentence());
             if (isOlder ? trial.needsUnquotedEtags() : isNew) {

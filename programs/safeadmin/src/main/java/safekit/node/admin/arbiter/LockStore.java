@@ -79,15 +79,12 @@ public final class LockStore {
 
     public void register(Handlers handlers, ProblemBoard board) {
         board.addSource("the arbiter's locks", this::problems);
-        handlers.add(
-                LockOperations.LOCK,
-                call ->
-                        new LockReply(
-                                handle(
-                                        call.module(),
-                                        call.get(LockOperations.PAIR),
-                                        request(call))));
+        handlers.add(LockOperations.LOCK, this::answer);
         handlers.addAction(LockOperations.FORGET, call -> forget(call.module()));
+    }
+
+    private LockReply answer(Call call) throws IOException, CommandFailed {
+        return new LockReply(handle(call.module(), call.get(LockOperations.PAIR), request(call)));
     }
 
     private static LockRequest request(Call call) {

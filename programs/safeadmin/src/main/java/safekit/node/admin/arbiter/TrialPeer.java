@@ -1,14 +1,12 @@
 package safekit.node.admin.arbiter;
 
 import java.io.IOException;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
 import safekit.api.Done;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ArbiterOperations;
-import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.node.admin.link.NodeSession;
 import safekit.node.admin.operation.Call;
 import safekit.node.bucket.Bucket;
@@ -25,29 +23,21 @@ final class TrialPeer implements StoreTrial.Peer, AutoCloseable {
     private final String node;
     private final NodeSession session;
     private final LockLocation scratch;
-    private final Function<Arguments<?>, Request> requests;
+    private final Call call;
 
-    private TrialPeer(
-            String node,
-            NodeSession session,
-            LockLocation scratch,
-            Function<Arguments<?>, Request> requests) {
+    private TrialPeer(String node, NodeSession session, LockLocation scratch, Call call) {
         this.node = node;
         this.session = session;
         this.scratch = scratch;
-        this.requests = requests;
+        this.call = call;
     }
 
     /** Has the node connect to the store, and takes ownership of the session. */
-    static TrialPeer open(
-            String node,
-            NodeSession session,
-            LockLocation scratch,
-            Function<Arguments<?>, Request> requests)
+    static TrialPeer open(String node, NodeSession session, LockLocation scratch, Call call)
             throws IOException, CommandFailed {
-        var peer = new TrialPeer(node, session, scratch, requests);
+        var peer = new TrialPeer(node, session, scratch, call);
         try {
-            String _ = session.call(requests.apply(peer.task("READ")));
+            String _ = session.call(call.request(peer.task("READ")));
             return peer;
         } catch (IOException | CommandFailed e) {
             session.close();
@@ -78,7 +68,7 @@ final class TrialPeer implements StoreTrial.Peer, AutoCloseable {
     private String ask(Arguments<Done> task) throws IOException {
         String reply;
         try {
-            reply = session.call(requests.apply(task)).strip();
+            reply = session.call(call.request(task)).strip();
         } catch (CommandFailed e) {
             throw new IOException(node + ": " + e.sentence(), e);
         }

@@ -8,6 +8,7 @@ import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.admin.proxy.Records;
 import safekit.node.admin.supervision.BootStarts;
+import safekit.node.admin.supervision.ModuleCalls;
 import safekit.node.admin.supervision.ModuleSettings;
 import safekit.node.admin.supervision.ModuleStates;
 import safekit.node.admin.supervision.Stops;
@@ -54,6 +55,11 @@ public record DaemonContext(
 
     public ModuleSettings settings() {
         return supervisor.settings();
+    }
+
+    /** Sends requests to the module processes. */
+    public ModuleCalls calls() {
+        return supervisor.questions();
     }
 
     /** Whether the module has a process. */

@@ -45,7 +45,7 @@ import safekit.node.store.ResourceStore;
  * Carries out {@code arbiter add} and {@code arbiter remove}: edits userconfig.xml, and applies it
  * on both nodes of the mirror or on neither. Thread-safe.
  */
-public record ArbiterChange(DaemonContext context, ModuleDelivery delivery, Buckets buckets) {
+public record ArbiterChange(DaemonContext context, Buckets buckets) {
     private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
@@ -71,13 +71,8 @@ public record ArbiterChange(DaemonContext context, ModuleDelivery delivery, Buck
         if (bucket == null) {
             check.requireSupport(List.of(arbiter));
         } else if (!isNew) {
-            buckets.prepare(
-                    mirror.name(),
-                    bucket,
-                    false,
-                    mirror.pair(),
-                    context.client().sessions(call),
-                    call);
+            NodeSession.Opener sessions = context.client().sessions(call);
+            buckets.prepare(mirror.name(), bucket, false, mirror.pair(), sessions, call);
         }
         if (!isNew && !arbitersDiffer(mirror)) {
             call.step("%s is already the arbiter of %s".formatted(arbiter, mirror.name()));
@@ -212,7 +207,7 @@ public record ArbiterChange(DaemonContext context, ModuleDelivery delivery, Buck
         String edited = edit.apply(XmlBytes.decode(file.toString(), original).usable());
         DurableFile.rewrite(file, edited.getBytes(StandardCharsets.UTF_8));
         try {
-            var _ = delivery.deliverToAll(mirror.pair(), mirror.name(), call, () -> {});
+            new ModuleDelivery(context).deliverToAll(mirror.pair(), mirror.name(), call, () -> {});
         } catch (IOException | CommandFailed failed) {
             // A delivery from the other node may have applied its own file in the meantime.
             if (new Delivery(context.modules(), mirror.home()).isEdited()) {

@@ -2,6 +2,7 @@ package safekit.node.admin.drill;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -9,7 +10,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
-import safekit.api.Common;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.DrillOperations;
@@ -93,14 +93,12 @@ final class DrillAgent {
             case PROBE -> finding = DrillProbe.failure(context.home(), open(call), value);
             case KILL -> {
                 Canary.write(asPrimary(call));
-                victim(module)
-                        .filter(Victim::isUnambiguous)
-                        .orElseThrow(
-                                () ->
-                                        new CommandFailed(
-                                                Code.CONFLICT,
-                                                "the application's process can no longer be identified"))
-                        .kill();
+                Optional<Victim> victim = victim(module).filter(Victim::isUnambiguous);
+                if (victim.isEmpty()) {
+                    throw new CommandFailed(
+                            Code.CONFLICT, "the application's process can no longer be identified");
+                }
+                victim.get().kill();
             }
             case FALL_SILENT -> {
                 Canary.write(asPrimary(call));
@@ -132,16 +130,12 @@ final class DrillAgent {
 
     /** No fault is injected unless a secondary can take over. */
     private Drill asPrimary(Call call) throws IOException, CommandFailed {
-        DisplayState state = state(call.module());
+        DisplayState state = context.states().of(call.module());
         if (!state.isReady() || state.state() != ModuleState.PRIM) {
             throw new CommandFailed(
                     Code.CONFLICT, "the module is %s instead of PRIM Ready".formatted(state));
         }
         return open(call);
-    }
-
-    private DisplayState state(String module) throws IOException {
-        return context.states().of(module);
     }
 
     private Optional<Victim> victim(String module) throws IOException {
@@ -161,19 +155,11 @@ final class DrillAgent {
                         ? List.of()
                         : context.records().logAfter(module, Long.parseLong(afterLine), false);
         long now = Dates.nowMicros();
-        return new DrillView(
-                status,
-                coordinating,
-                stored,
-                lastLine,
-                entries.stream()
-                        .map(
-                                each ->
-                                        new DrillView.Line(
-                                                node,
-                                                (each.dateMicros() - now) / 1000,
-                                                each.line()))
-                        .toList());
+        var lines = new ArrayList<DrillView.Line>();
+        for (LogEntry each : entries) {
+            lines.add(new DrillView.Line(node, (each.dateMicros() - now) / 1000, each.line()));
+        }
+        return new DrillView(status, coordinating, stored, lastLine, lines);
     }
 
     private DrillView.Status status(String module, @Nullable DrillRecord stored)
@@ -191,23 +177,18 @@ final class DrillAgent {
         boolean suspended =
                 !supervisor.settings().failover(context.home().module(module))
                         || context.board().all().stream()
-                                .anyMatch(
+                                .filter(
                                         each ->
-                                                each.suspension() != null
-                                                        && (each.module().isEmpty()
-                                                                || each.module().equals(module)));
-        DisplayState state = state(module);
+                                                each.module().isEmpty()
+                                                        || each.module().equals(module))
+                                .anyMatch(each -> each.suspension() != null);
+        DisplayState state = context.states().of(module);
         return new DrillView.Status(state.state(), state.isReady(), stopped, killed, suspended);
     }
 
     private @Nullable String differences(Call call) throws IOException, CommandFailed {
         VerificationReport report =
-                context.handlers()
-                        .invoke(
-                                ReplicationOperations.RFSVERIFY
-                                        .arguments()
-                                        .with(Common.MODULE, call.module()),
-                                call);
+                context.handlers().invoke(ReplicationOperations.RFSVERIFY, call.module(), call);
         String failure = report.failure();
         if (report.differenceCount() > 0) {
             return report.differences().stream()
@@ -237,7 +218,7 @@ final class DrillAgent {
         Drill drill = store.update(stored, each -> each.advancedTo(Phase.RELEASED)).drill();
         endSilence(module);
         boolean configured = context.modules().isConfigured(module);
-        DisplayState state = state(module);
+        DisplayState state = context.states().of(module);
         if (configured && !state.isReady()) {
             return;
         }
@@ -246,13 +227,7 @@ final class DrillAgent {
         }
         if (!Canary.exists(drill)) {
             if (configured && drill.steps().size() > 1) {
-                var _ =
-                        context.handlers()
-                                .invoke(
-                                        ControlOperations.RESETLOOP
-                                                .arguments()
-                                                .with(Common.MODULE, module),
-                                        call);
+                context.handlers().invoke(ControlOperations.RESETLOOP, module, call);
             }
             var _ = store.update(stored, each -> each.advancedTo(Phase.CLOSED));
         }

@@ -44,14 +44,9 @@ final class DrillKeeper implements ProblemBoard.Source {
         for (DrillRecord stored : unfinished.values()) {
             Drill.Setup setup = stored.drill().setup();
             if (agent.coordinated().contains(setup.module())) {
-                notices.add(
-                        ProblemCode.DRILL_RUNNING
-                                .here()
-                                .in(setup.module())
-                                .with("author", setup.author())
-                                .fixedBy(
-                                        Fix.run("safekit job cancel " + setup.id())
-                                                .when("drill.cancel")));
+                Problem notice = ProblemCode.DRILL_RUNNING.here().in(setup.module());
+                Fix cancel = Fix.run("safekit job cancel " + setup.id()).when("drill.cancel");
+                notices.add(notice.with("author", setup.author()).fixedBy(cancel));
             } else if (cluster != null && !context.supervisor().isClosing()) {
                 Problem notice =
                         ProblemCode.DRILL_RESTORING
@@ -63,12 +58,8 @@ final class DrillKeeper implements ProblemBoard.Source {
                         notices.add(notice);
                     }
                 } catch (DrillStopped obstacle) {
-                    notices.add(
-                            notice.with(
-                                    "obstacle",
-                                    obstacle.problem()
-                                            .parameters()
-                                            .getOrDefault("reason", Text.empty())));
+                    var why = obstacle.problem().parameters().getOrDefault("reason", Text.empty());
+                    notices.add(notice.with("obstacle", why));
                 }
             }
         }
@@ -78,32 +69,26 @@ final class DrillKeeper implements ProblemBoard.Source {
     /** Makes at most one move. Returns whether the roles are still to be restored. */
     private boolean recover(DrillRecord known, String self) throws IOException, DrillStopped {
         Drill.Setup setup = known.drill().setup();
-        Restorer restorer =
-                restorers.computeIfAbsent(
-                        setup,
-                        _ ->
-                                new Restorer(
-                                        new DrillNodes(
-                                                context.client(), setup.module(), setup.id())));
+        var nodes = new DrillNodes(context.client(), setup.module(), setup.id());
+        Restorer restorer = restorers.computeIfAbsent(setup, _ -> new Restorer(nodes));
+        String other = setup.peerOf(self);
         DrillView peer;
         try {
-            peer = restorer.nodes().view(setup.peerOf(self));
+            peer = nodes.view(other);
         } catch (DrillStopped unreachable) {
             if (orphan(known).phase() == Phase.OPEN) {
                 throw unreachable;
             }
-            restorer.nodes().run(self, DrillAgent.Task.CLOSE, "");
+            nodes.run(self, DrillAgent.Task.CLOSE, "");
             return false;
         }
         if (peer.coordinating()) {
             return false;
         }
         DrillRecord stored =
-                orphan(
-                        store.update(
-                                known, each -> each.mergedWith(setup.peerOf(self), peer.stored())));
+                orphan(store.update(known, each -> each.mergedWith(other, peer.stored())));
         if (stored.phase() == Phase.OPEN) {
-            DrillView.Status own = restorer.nodes().view(self).status();
+            DrillView.Status own = nodes.view(self).status();
             Move move =
                     self.equals(setup.primary())
                             ? restorer.next(stored.drill(), own, peer.status())
@@ -117,7 +102,7 @@ final class DrillKeeper implements ProblemBoard.Source {
                 return true;
             }
         }
-        restorer.nodes().run(self, DrillAgent.Task.CLOSE, "");
+        nodes.run(self, DrillAgent.Task.CLOSE, "");
         return false;
     }
 

@@ -68,10 +68,8 @@ record DrillPlanner(DaemonContext context, Call call, DrillNodes nodes, Language
         String peer =
                 status.modules().stream()
                         .flatMap(each -> each.nodes().stream())
-                        .filter(
-                                each ->
-                                        !each.node().equals(self)
-                                                && Set.of("PRIM", "SECOND").contains(each.state()))
+                        .filter(each -> !each.node().equals(self))
+                        .filter(each -> Set.of("PRIM", "SECOND").contains(each.state()))
                         .map(ClusterStatus.Instance::node)
                         .findFirst()
                         .orElseThrow(() -> new DrillStopped(DrillRefusals.unpaired(module)));
@@ -185,13 +183,9 @@ record DrillPlanner(DaemonContext context, Call call, DrillNodes nodes, Language
     }
 
     private <R extends Result> R invoke(Arguments<R> query) throws IOException, CommandFailed {
-        return context.handlers()
-                .invoke(
-                        query.with(Common.MODULE, call.module())
-                                .with(
-                                        MonitoringOperations.PROBLEM_LANGUAGE,
-                                        call.get(MonitoringOperations.PROBLEM_LANGUAGE)),
-                        call);
+        var ofModule = query.with(Common.MODULE, call.module());
+        var option = MonitoringOperations.PROBLEM_LANGUAGE;
+        return context.handlers().invoke(ofModule.with(option, call.get(option)), call);
     }
 
     private static void refuseIf(Optional<Problem> refusal) throws DrillStopped {

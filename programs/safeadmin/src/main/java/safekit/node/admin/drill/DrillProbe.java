@@ -7,11 +7,12 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import safekit.core.ha.drill.Drill;
+import safekit.linux.concurrent.Deadline;
 import safekit.node.home.Home;
 
 /** Tests the application as a client would. */
@@ -39,30 +40,18 @@ final class DrillProbe {
 
     private static @Nullable String run(Home home, Drill drill, String command) throws IOException {
         // boundcmd ends the command even if safeadmin dies meanwhile.
-        var builder =
-                new ProcessBuilder(
-                                home.bin().resolve("boundcmd").toString(),
-                                "" + COMMAND_SECONDS,
-                                "sh",
-                                "-c",
-                                command)
-                        .directory(Path.of("/").toFile())
-                        .redirectErrorStream(true);
-        builder.environment()
-                .putAll(
-                        Map.of(
-                                "SAFEMODULE",
-                                drill.setup().module(),
-                                "DRILL_ID",
-                                "" + drill.setup().id(),
-                                "DRILL_STEP",
-                                drill.steps().getLast().step().name(),
-                                "DRILL_ADDRESS",
-                                Objects.requireNonNullElse(drill.setup().address(), "")));
+        String boundcmd = home.bin().resolve("boundcmd").toString();
+        var builder = new ProcessBuilder(boundcmd, "" + COMMAND_SECONDS, "sh", "-c", command);
+        builder.directory(Path.of("/").toFile()).redirectErrorStream(true);
+        Map<String, String> environment = builder.environment();
+        environment.put("SAFEMODULE", drill.setup().module());
+        environment.put("DRILL_ID", "" + drill.setup().id());
+        environment.put("DRILL_STEP", drill.steps().getLast().step().name());
+        environment.put("DRILL_ADDRESS", Objects.requireNonNullElse(drill.setup().address(), ""));
         // Not a pipe, which a background process of the command could keep open.
         Path file = Files.createTempFile("safekit-probe", null);
         try (InputStream output = Files.newInputStream(file)) {
-            long begun = System.nanoTime();
+            Deadline limit = Deadline.after(Duration.ofSeconds(COMMAND_SECONDS));
             Process process = builder.redirectOutput(file.toFile()).start();
             Files.delete(file);
             process.getOutputStream().close();
@@ -70,7 +59,7 @@ final class DrillProbe {
             if (code == 0) {
                 return null;
             }
-            boolean late = System.nanoTime() - begun >= TimeUnit.SECONDS.toNanos(COMMAND_SECONDS);
+            boolean late = limit.hasPassed();
             String end = late ? "timeout after " + COMMAND_SECONDS + " s" : "exit code " + code;
             String text =
                     new String(output.readNBytes(MAX_QUOTED_BYTES), StandardCharsets.UTF_8).strip();

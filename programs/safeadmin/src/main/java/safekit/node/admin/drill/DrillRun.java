@@ -296,14 +296,9 @@ final class DrillRun {
         }
         String differences = comparison.resultNow().finding();
         if (differences != null) {
-            throw new DrillStopped(
-                    ProblemCode.DRILL_COPIES_DIFFER
-                            .problem()
-                            .with("differences", differences)
-                            .fixedBy(
-                                    Fix.on(
-                                            setup.secondary(),
-                                            "safekit rfsverify -m " + setup.module())));
+            Problem problem = ProblemCode.DRILL_COPIES_DIFFER.problem();
+            Fix verify = Fix.on(setup.secondary(), "safekit rfsverify -m " + setup.module());
+            throw new DrillStopped(problem.with("differences", differences).fixedBy(verify));
         }
     }
 

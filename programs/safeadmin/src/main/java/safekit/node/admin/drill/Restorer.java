@@ -11,6 +11,7 @@ import safekit.core.ha.drill.DrillRecovery;
 import safekit.core.ha.drill.DrillRecovery.Move;
 import safekit.core.ha.drill.DrillStep;
 import safekit.core.ha.drill.DrillView;
+import safekit.linux.concurrent.Deadline;
 
 /** Carries out the moves of {@link DrillRecovery}. Used by one thread. */
 final class Restorer {
@@ -19,15 +20,11 @@ final class Restorer {
 
     private final DrillNodes nodes;
     private final List<Move> tried = new ArrayList<>();
-    private long triedAt;
+    private Deadline nextTry = Deadline.after(Duration.ZERO);
     private long notStartingAt = System.nanoTime();
 
     Restorer(DrillNodes nodes) {
         this.nodes = nodes;
-    }
-
-    DrillNodes nodes() {
-        return nodes;
     }
 
     /** Keeps track of how long the initial secondary has been starting the application. */
@@ -45,7 +42,7 @@ final class Restorer {
                         && now - notStartingAt
                                 > TimeUnit.SECONDS.toNanos(drill.setup().timeoutSeconds());
         Move move = DrillRecovery.next(primary, secondary, hangs, tried);
-        return tried.contains(move) && now - triedAt < PAUSE.toNanos() ? Move.WAIT : move;
+        return tried.contains(move) && !nextTry.hasPassed() ? Move.WAIT : move;
     }
 
     void make(Move move, Drill.Setup setup) throws DrillStopped {
@@ -53,7 +50,7 @@ final class Restorer {
             return;
         }
         tried.add(move);
-        triedAt = System.nanoTime();
+        nextTry = Deadline.after(PAUSE);
         String node = move.node(setup);
         switch (move) {
             case SWAP -> nodes.command(node, ControlOperations.SWAP, "PRIM Ready");

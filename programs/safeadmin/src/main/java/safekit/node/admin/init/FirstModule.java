@@ -44,8 +44,7 @@ import safekit.node.cluster.Cluster;
  * Creates a module from a template and applies it on all its nodes, after creating a cluster if
  * there is none. No module is replaced or started.
  */
-public record FirstModule(
-        DaemonContext context, Topology topology, ModuleDelivery delivery, ArbiterChange arbiters) {
+public record FirstModule(DaemonContext context, Topology topology, ArbiterChange arbiters) {
     /** Reads the template and the answers of a call. */
     public InitAnswers answers(Call call) throws IOException, CommandFailed {
         var given = new LinkedHashMap<String, String>();
@@ -169,8 +168,9 @@ public record FirstModule(
             }
             DurableFile.write(context.home().module(module).userconfig(), xml);
             createDirectories(nodes, cluster, directories(answers, xml), call);
-            delivery.deliverToAll(
-                    nodes, module, call, () -> answers.template().create(module, call));
+            new ModuleDelivery(context)
+                    .deliverToAll(
+                            nodes, module, call, () -> answers.template().create(module, call));
         } catch (IOException | CommandFailed failed) {
             call.warn("The module %s is removed again, because:".formatted(module));
             var uninstall = ModuleOperations.UNINSTALL.arguments().with(Common.MODULE, module);

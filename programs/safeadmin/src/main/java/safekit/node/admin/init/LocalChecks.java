@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
@@ -123,18 +124,14 @@ public record LocalChecks(Home home, Modules modules) {
     }
 
     private static String networks(List<LocalAddress> own) {
-        return String.join(
-                ", ",
-                own.stream()
-                        .filter(each -> !each.interfaceName().equals("lo"))
-                        .map(
-                                each ->
-                                        each.address()
-                                                + "/"
-                                                + each.prefixLength()
-                                                + " on "
-                                                + each.interfaceName())
-                        .toList());
+        var text = new StringJoiner(", ");
+        for (LocalAddress each : own) {
+            if (!each.interfaceName().equals("lo")) {
+                text.add(
+                        each.address() + "/" + each.prefixLength() + " on " + each.interfaceName());
+            }
+        }
+        return text.toString();
     }
 
     /**

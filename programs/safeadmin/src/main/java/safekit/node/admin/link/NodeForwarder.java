@@ -17,12 +17,12 @@ import safekit.core.config.module.network.Arbiter;
 import safekit.core.config.module.network.Heart;
 import safekit.node.admin.install.Modules;
 import safekit.node.admin.operation.Call;
-import safekit.node.admin.operation.Forwarder;
+import safekit.node.admin.operation.Dispatcher;
 import safekit.node.cluster.Cluster;
 import safekit.node.local.Answer;
 
 /** Forwards a call to the nodes that its {@code -H} option names. */
-public record NodeForwarder(NodeClient client) implements Forwarder {
+public record NodeForwarder(NodeClient client) implements Dispatcher.Forwarder {
     /** Released versions print a banner before each node's JSON for these. */
     private static final Set<String> JSON_WITH_BANNERS = Set.of("status", "healthcheck");
 

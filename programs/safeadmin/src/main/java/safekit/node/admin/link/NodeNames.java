@@ -62,13 +62,8 @@ public final class NodeNames {
                             .formatted(given));
         }
         String hint = Spelling.hint(name, config.nodes());
+        String advice = hint.isEmpty() ? "it has " + String.join(", ", config.nodes()) : hint;
         throw new CommandFailed(
-                Problem.Code.NOT_FOUND,
-                "the cluster has no node '%s'; %s"
-                        .formatted(
-                                name,
-                                hint.isEmpty()
-                                        ? "it has " + String.join(", ", config.nodes())
-                                        : hint));
+                Problem.Code.NOT_FOUND, "the cluster has no node '%s'; %s".formatted(name, advice));
     }
 }

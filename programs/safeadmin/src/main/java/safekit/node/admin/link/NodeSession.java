@@ -38,11 +38,8 @@ public interface NodeSession extends AutoCloseable {
         try {
             close();
         } catch (IOException e) {
-            System.getLogger(NodeSession.class.getName())
-                    .log(
-                            System.Logger.Level.DEBUG,
-                            "closing a connection failed: {0}",
-                            e.getMessage());
+            System.Logger log = System.getLogger(NodeSession.class.getName());
+            log.log(System.Logger.Level.DEBUG, "closing a connection failed: {0}", e.getMessage());
         }
     }
 

@@ -103,7 +103,8 @@ public final class Prober {
         String where = "%s, TCP port %d".formatted(ip, port);
         var target = new InetSocketAddress(ip, port);
         try (LinkConnection connection =
-                LinkConnection.to(target, key, NodeConnector.TO_CONNECT, NodeConnector.TO_CONNECT)) {
+                LinkConnection.to(
+                        target, key, NodeConnector.TO_CONNECT, NodeConnector.TO_CONNECT)) {
             return question.ask(connection);
         } catch (Refused refused) {
             return refused.reason() == Refusal.Reason.WRONG_KEY

@@ -11,14 +11,13 @@ import safekit.api.Caller;
 import safekit.api.Common;
 import safekit.api.Operation;
 import safekit.api.Parameter;
-import safekit.api.Progress;
 import safekit.api.job.JobSummary;
 import safekit.core.base.Check;
 import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.node.local.Reporter;
 
 /** One call of an operation: its arguments, its caller, and where it reports its steps. */
-public final class Call implements Reporter {
+public final class Call implements ForwardingReporter {
     private final Arguments<?> arguments;
     private final Caller caller;
     private final String directory;
@@ -187,23 +186,8 @@ public final class Call implements Reporter {
     }
 
     @Override
-    public void scriptOutput(byte[] bytes) {
-        reporter.scriptOutput(bytes);
-    }
-
-    @Override
-    public void progress(Progress progress) {
-        reporter.progress(progress);
-    }
-
-    @Override
-    public boolean isCancelled() {
-        return reporter.isCancelled();
-    }
-
-    @Override
-    public boolean isAbandoned() {
-        return reporter.isAbandoned();
+    public Reporter target() {
+        return reporter;
     }
 
     @Override

@@ -36,6 +36,13 @@ public final class Dispatcher {
     private final CommandAudit audit;
     private final Runnable changed;
 
+    /** Runs a call on the nodes that its {@code -H} option names. */
+    @FunctionalInterface
+    public interface Forwarder {
+        /** Relays the nodes' answers, and returns the highest of their exit codes. */
+        int forward(Call call, Answer answer) throws IOException, CommandFailed;
+    }
+
     /**
      * @param changed is run after each audited operation
      */
@@ -112,7 +119,7 @@ public final class Dispatcher {
         boolean isJob = call.operation().isJob() && !isDryRun(call);
         try {
             if (call.operation().kind() == Operation.Kind.ACTION) {
-                Call _ = attempt(call, () -> admitted(call, isJob));
+                attempt(call, () -> admitted(call, isJob));
             }
         } catch (CommandFailed refused) {
             return audited(call, () -> response.failure(refused));

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import safekit.api.Arguments;
 import safekit.api.Changed;
 import safekit.api.CommandFailed;
+import safekit.api.Common;
 import safekit.api.Done;
 import safekit.api.Operation;
 import safekit.api.Problem;
@@ -109,6 +110,12 @@ public final class Handlers {
         Operation<R> operation = arguments.operation();
         Check.that(operation.kind() != Operation.Kind.STREAM, "a stream cannot be a step");
         return operation.resultType().cast(run(parent.nested(arguments), _ -> {}));
+    }
+
+    /** The same for an operation whose only argument is the module. */
+    public <R extends Result> R invoke(Operation<R> operation, String module, Call parent)
+            throws IOException, CommandFailed {
+        return invoke(operation.arguments().with(Common.MODULE, module), parent);
     }
 
     Result run(Call call, Consumer<Result> items) throws IOException, CommandFailed {

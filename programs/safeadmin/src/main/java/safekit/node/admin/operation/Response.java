@@ -18,6 +18,8 @@ import safekit.node.local.Reporter;
  * standard output carries only JSON, and steps and script output go to standard error. Thread-safe.
  */
 final class Response implements Reporter, Printer {
+    private static final int BAR_WIDTH = 30;
+
     private static final int STDOUT = 1;
     private static final int STDERR = 2;
     private static final int MAX_BATCH_BYTES = 16 << 10;
@@ -75,7 +77,7 @@ final class Response implements Reporter, Printer {
     @Override
     public void progress(Progress progress) {
         if (terminal) {
-            showBar(ProgressBar.format(progress));
+            showBar(bar(progress));
         }
     }
 
@@ -158,5 +160,34 @@ final class Response implements Reporter, Printer {
 
     private static byte[] utf8(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Formats progress as one line that fits a terminal of 80 columns. */
+    private static String bar(Progress progress) {
+        if (progress.total() <= 0) {
+            return progress.task() + " ...";
+        }
+        double share = Math.clamp((double) progress.done() / progress.total(), 0, 1);
+        int filled = (int) (share * BAR_WIDTH);
+        return "%s [%s%s] %3d%%%s"
+                .formatted(
+                        progress.task(),
+                        "#".repeat(filled),
+                        "-".repeat(BAR_WIDTH - filled),
+                        (int) (share * 100),
+                        timeLeft(progress.secondsLeft()));
+    }
+
+    private static String timeLeft(long seconds) {
+        if (seconds < 0) {
+            return "";
+        }
+        if (seconds < 120) {
+            return ", %d s left".formatted(seconds);
+        }
+        long minutes = (seconds + 30) / 60;
+        return minutes < 120
+                ? ", %d min left".formatted(minutes)
+                : ", %d h %d min left".formatted(minutes / 60, minutes % 60);
     }
 }

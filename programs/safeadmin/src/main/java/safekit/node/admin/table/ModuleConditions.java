@@ -27,8 +27,7 @@ import safekit.node.store.GenerationFile;
 /**
  * Collects the {@link Condition} (state, quality of the data, how it ended) of each configured
  * module of this node, so that {@code safekit status} can show it on all nodes. A running module
- * tells its condition with each sign of life. That of a stopped one is read from the disk.
- * Thread-safe.
+ * reports its condition with each pulse. That of a stopped one is read from the disk. Thread-safe.
  */
 public final class ModuleConditions {
     private static final System.Logger LOG = System.getLogger(ModuleConditions.class.getName());
@@ -36,14 +35,11 @@ public final class ModuleConditions {
     private final Home home;
     private final Modules modules;
     private final MembershipPublisher sight;
-    private final BiConsumer<Map<String, String>, List<Problem>> told;
+    private final BiConsumer<Map<String, String>, List<Problem>> publisher;
     private final Endings endings;
     private final ProblemBoard board;
 
-    /**
-     * The conditions of stopped modules. They are read again when a module has ended or was
-     * configured.
-     */
+    /** Cached for stopped modules, until they have run again or were configured. */
     private final Map<String, Condition> stopped = new TreeMap<>();
 
     /** For each module that has stopped by itself, the failures that led to that. */
@@ -53,14 +49,14 @@ public final class ModuleConditions {
             Home home,
             Modules modules,
             MembershipPublisher sight,
-            BiConsumer<Map<String, String>, List<Problem>> told,
+            BiConsumer<Map<String, String>, List<Problem>> publisher,
             Endings endings,
             ProblemBoard board) {
         this.board = board;
         this.home = home;
         this.modules = modules;
         this.sight = sight;
-        this.told = told;
+        this.publisher = publisher;
         this.endings = endings;
     }
 
@@ -69,7 +65,7 @@ public final class ModuleConditions {
         var words = new TreeMap<String, String>();
         Map<String, String> running = sight.conditions();
         now(running).forEach((module, each) -> words.put(module, each.print()));
-        told.accept(words, problems(running));
+        publisher.accept(words, problems(running));
     }
 
     /** Looks for problems again and tells the other nodes, after a module's process has changed. */
@@ -102,10 +98,7 @@ public final class ModuleConditions {
         return all;
     }
 
-    /**
-     * Reads the conditions of stopped modules anew and tells the other nodes, after modules were
-     * configured.
-     */
+    /** Like {@link #tell}, but first reads the stopped modules again, after a configuration. */
     public synchronized void tellAnew() {
         stopped.clear();
         tell();
@@ -132,8 +125,8 @@ public final class ModuleConditions {
     private Condition of(String module, String words) {
         if (sight.runs(module)) {
             stopped.remove(module);
-            Condition said = Condition.parse(words.lines().findFirst().orElse(""));
-            return said == null ? StaleState.UNREPORTED : said;
+            Condition reported = Condition.parse(words.lines().findFirst().orElse(""));
+            return reported == null ? StaleState.UNREPORTED : reported;
         }
         String refusal = sight.startRefusal(module);
         if (refusal != null) {

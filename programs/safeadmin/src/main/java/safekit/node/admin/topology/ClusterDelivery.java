@@ -40,21 +40,15 @@ final class ClusterDelivery {
     private final Progress progress;
     private final String delivery;
 
-    /**
-     * Whether a node has said that it got a cluster.xml meanwhile that is neither the old nor the
-     * new one.
-     */
+    /** Whether a node has reported a cluster.xml that is neither the old nor the new one. */
     private boolean superseded;
 
     /** What the nodes have printed. They warn when they check and again when they apply. */
     private final Set<String> shown = new HashSet<>();
 
-    /** Is told how far the nodes are, so that an interruption does not leave them different. */
+    /** Records the progress, so that an interrupted change can be finished. */
     interface Progress {
-        /**
-         * Called when all these nodes have checked the cluster.xml, and the first one is about to
-         * apply it.
-         */
+        /** All these nodes have checked the cluster.xml, and the first is about to apply it. */
         void begins(
                 String delivery, String lock, List<String> nodes, ClusterCommands.Content content)
                 throws IOException;
@@ -62,9 +56,7 @@ final class ClusterDelivery {
         /** Nothing is left to do for this delivery. */
         void ended(String delivery) throws IOException;
 
-        /**
-         * Called when the delivery broke off: some nodes may have the cluster.xml and others not.
-         */
+        /** The delivery has failed midway, so only some nodes may have the cluster.xml. */
         void interrupted();
     }
 
@@ -115,7 +107,7 @@ final class ClusterDelivery {
             checkLeaving(leaving);
             check(open, content);
             leave(leaving, open, content);
-            warnOf(absent);
+            absent.forEach(this::warnOfAbsent);
             boolean byHand = content.inEffect() || options.has(ClusterOperations.STOP_MODULES);
             apply(
                     open,
@@ -153,9 +145,7 @@ final class ClusterDelivery {
         }
     }
 
-    /**
-     * The sessions with the nodes that get the cluster.xml, in the order in which they apply it.
-     */
+    /** The sessions with the recipients, in the order in which they apply the cluster.xml. */
     static final class Sessions implements AutoCloseable {
         private final Map<String, NodeSession> all = new LinkedHashMap<>();
 
@@ -239,14 +229,10 @@ final class ClusterDelivery {
     }
 
     private void checkLeaving(Sessions leaving) throws CommandFailed {
+        boolean stop = options.has(ClusterOperations.STOP_MODULES);
+        var question = ClusterOperations.MAY_LEAVE.arguments();
         for (Map.Entry<String, NodeSession> each : leaving.all.entrySet()) {
-            if (!isDone(
-                    each,
-                    ClusterOperations.MAY_LEAVE
-                            .arguments()
-                            .with(
-                                    ClusterOperations.STOP_MODULES,
-                                    options.has(ClusterOperations.STOP_MODULES)))) {
+            if (!isDone(each, question.with(ClusterOperations.STOP_MODULES, stop))) {
                 throw new CommandFailed(
                         Code.CONFLICT,
                         ("%1$s cannot leave the cluster: nothing is changed. By hand it leaves so: run on"
@@ -312,21 +298,16 @@ final class ClusterDelivery {
         }
     }
 
-    /**
-     * Warns of the nodes that leave the cluster without knowing it; the map says whether each is
-     * off.
-     */
-    private void warnOf(Map<String, Boolean> absent) {
-        absent.forEach(
-                (node, isOff) ->
-                        call.warn(
-                                ("%s is no longer in the cluster and does not know it: its modules would"
-                                                + " serve beside the others. %s: safekit shutdown, then"
-                                                + " safekit cluster deconfig")
-                                        .formatted(
-                                                node,
-                                                isOff
-                                                        ? "Start it without its network, and run there"
-                                                        : "It is not off: run there now")));
+    /** Warns of a node that leaves the cluster without being informed. */
+    private void warnOfAbsent(String node, boolean isOff) {
+        String advice =
+                isOff
+                        ? "Start it without its network, and run there"
+                        : "It is not off: run there now";
+        call.warn(
+                ("%s is no longer in the cluster and does not know it: its modules would"
+                                + " serve beside the others. %s: safekit shutdown, then"
+                                + " safekit cluster deconfig")
+                        .formatted(node, advice));
     }
 }

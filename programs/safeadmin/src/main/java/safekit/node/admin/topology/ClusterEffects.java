@@ -1,14 +1,21 @@
 package safekit.node.admin.topology;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import safekit.api.CommandFailed;
+import safekit.api.Problem;
+import safekit.api.cluster.ClusterImpact;
+import safekit.core.config.cluster.ClusterChange;
 import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.module.ClusterEffect;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.ModuleContext;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.install.ModuleContexts;
 import safekit.node.admin.install.Modules;
 import safekit.node.cluster.Cluster;
@@ -25,7 +32,43 @@ import safekit.node.setup.KeptPair;
  * @param running the modules that run
  * @param before the cluster that is applied now
  */
-record ClusterEffects(Home home, Modules modules, List<String> running, @Nullable Cluster before) {
+public record ClusterEffects(
+        Home home, Modules modules, List<String> running, @Nullable Cluster before) {
+    public ClusterEffects(DaemonContext context, @Nullable Cluster before) {
+        this(context.home(), context.modules(), context.supervisor().running(), before);
+    }
+
+    /** Why {@code -G} on this node would refuse the change; null if it would not. */
+    public static @Nullable Problem refusal(Cluster now, ClusterConfig next) {
+        try {
+            NextSessions.requirePossible(now, next);
+            return null;
+        } catch (CommandFailed refused) {
+            return refused.problem();
+        }
+    }
+
+    /** The effects as a result of {@code cluster impact}. A cluster must be applied. */
+    public ClusterImpact.Node preview(ClusterConfig next) throws IOException {
+        Cluster now = Objects.requireNonNull(before);
+        String name = ClusterChange.of(now.config(), next).next(now.ownNode());
+        var affected = new ArrayList<ClusterImpact.AffectedModule>();
+        if (name.isEmpty()) {
+            String why = "the node is removed from the cluster";
+            for (String module : modules.configured()) {
+                affected.add(affected(module, ClusterEffect.Kind.STOPS, why));
+            }
+            return new ClusterImpact.Node(now.ownNode(), true, null, affected, List.of());
+        }
+        of(next, name).forEach((module, is) -> affected.add(affected(module, is.kind(), is.why())));
+        return new ClusterImpact.Node(
+                now.ownNode(), true, null, affected, SecondaryAddresses.warnings(now, next, name));
+    }
+
+    private ClusterImpact.AffectedModule affected(
+            String name, ClusterEffect.Kind kind, String why) {
+        return new ClusterImpact.AffectedModule(name, running.contains(name), kind, why);
+    }
 
     /**
      * Warns the caller of each module that could not go on as before, and of addresses at risk.

@@ -68,7 +68,7 @@ public final class LocalClusterChange {
     /** Fails if {@link #apply} would fail with this cluster.zip of another node. */
     public void checkZip(Path zip, Options options, Reporter reporter)
             throws IOException, CommandFailed {
-        ClusterEffects effects = effects();
+        var effects = new ClusterEffects(context, cluster.current());
         cluster.check(
                 zip,
                 options.lock(),
@@ -78,7 +78,7 @@ public final class LocalClusterChange {
 
     /** Fails if the file is invalid, and warns of what it would do to the modules. */
     public void checkXml(Path file, Reporter reporter) throws IOException, CommandFailed {
-        ClusterEffects effects = effects();
+        var effects = new ClusterEffects(context, cluster.current());
         cluster.confcheck(
                 file,
                 (next, ownNode) -> {
@@ -94,7 +94,7 @@ public final class LocalClusterChange {
      */
     public void apply(@Nullable Path file, Options options, Reporter reporter)
             throws IOException, CommandFailed {
-        ClusterEffects effects = effects();
+        var effects = new ClusterEffects(context, cluster.current());
         var stopped = new TreeMap<String, String>();
         cluster.config(
                 file,
@@ -114,11 +114,6 @@ public final class LocalClusterChange {
             }
         }
         supervisor.settings().sight().changed();
-    }
-
-    private ClusterEffects effects() {
-        return new ClusterEffects(
-                context.home(), context.modules(), supervisor.running(), cluster.current());
     }
 
     private static void refuseStops(Options options, Map<String, String> stopped)

@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.catalog.InitOperations;
 import safekit.api.init.InitQuestions;
 import safekit.api.init.NodeData;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.init.FirstModule;
 import safekit.node.admin.init.InitDialog;
 import safekit.node.admin.init.LocalChecks;
@@ -19,7 +21,7 @@ import safekit.node.admin.operation.Handlers;
 import safekit.node.disk.FileCounter;
 
 /** Creates a module from a template, and checks on this node the answers given on any node. */
-public record InitHandlers(FirstModule creation, LocalChecks checks, Modules modules) {
+public record InitHandlers(DaemonContext context, FirstModule creation) {
     private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(10);
 
     public void register(Handlers handlers) {
@@ -39,6 +41,7 @@ public record InitHandlers(FirstModule creation, LocalChecks checks, Modules mod
     }
 
     private void check(Call call) throws IOException, CommandFailed {
+        var checks = new LocalChecks(context.home(), context.modules());
         if (call.has(InitOperations.MODULE)) {
             checks.checkName(Modules.valid(call.get(InitOperations.MODULE)));
         }
@@ -57,9 +60,9 @@ public record InitHandlers(FirstModule creation, LocalChecks checks, Modules mod
     }
 
     private NodeData countData(Call call) throws IOException, CommandFailed {
-        String module = modules.requiredActive(call.module()).name();
-        return new NodeData(
-                FileCounter.count(FreedDirectories.of(modules.active(module)), COUNT_TIMEOUT));
+        String module = context.configured(call).name();
+        List<Path> directories = FreedDirectories.of(context.modules().active(module));
+        return new NodeData(FileCounter.count(directories, COUNT_TIMEOUT));
     }
 
     private static void createDirectory(Call call) throws IOException {

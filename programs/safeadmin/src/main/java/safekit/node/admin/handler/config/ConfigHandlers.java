@@ -19,7 +19,6 @@ import safekit.node.home.Home;
 /** Applies, checks, compares and restores the configurations of this node's modules. */
 public record ConfigHandlers(
         Home home, Configurator configurator, Installer installer, DeliveryReceiver deliveries) {
-
     public void register(Handlers handlers) {
         var modules = new Modules(home);
         var configuration = new Configuration(home, modules);
@@ -43,14 +42,10 @@ public record ConfigHandlers(
         String module = call.module();
         String peer = call.find(ModuleOperations.PEER);
         deliveries.beforeLocalChange(module);
-        configurator.configure(
-                ConfigRequest.local(
-                        module,
-                        call.author(),
-                        call.environment(),
-                        peer,
-                        ModuleOperations.isStrict(call.arguments())),
-                call);
+        boolean isStrict = ModuleOperations.isStrict(call.arguments());
+        var request =
+                ConfigRequest.local(module, call.author(), call.environment(), peer, isStrict);
+        configurator.configure(request, call);
         deliveries.afterLocalChange(module);
     }
 

@@ -16,6 +16,7 @@ import safekit.api.catalog.ModuleOperations;
 import safekit.api.config.DeliveryBegun;
 import safekit.api.config.DeliveryCopy;
 import safekit.api.config.ExportedModule;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.delivery.DeliveryReceiver;
 import safekit.node.admin.delivery.ModuleDelivery;
 import safekit.node.admin.delivery.Reservation;
@@ -25,12 +26,9 @@ import safekit.node.admin.install.Modules;
 import safekit.node.admin.link.NodeNames;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.cluster.ClusterCommands;
 
 /** Handles {@code -E}, and the requests that it sends to each node. */
-public record DeliveryHandlers(
-        ClusterCommands cluster, ModuleDelivery coordinator, DeliveryReceiver receiver) {
-
+public record DeliveryHandlers(DaemonContext context, DeliveryReceiver receiver) {
     public void register(Handlers handlers) {
         handlers.add(ModuleOperations.EXPORT, this::export);
         handlers.add(DeliveryOperations.BEGIN, this::begin);
@@ -65,11 +63,12 @@ public record DeliveryHandlers(
                             "name them with -H, as in %s",
                             "safekit -H \"*\" -E " + Modules.valid(module));
         }
+        var coordinator = new ModuleDelivery(context);
         String named = call.get(Common.NODES);
         List<String> nodes =
                 named.strip().equals("*")
                         ? coordinator.allNodes(module, call)
-                        : NodeNames.parse(named, cluster.required().config());
+                        : NodeNames.parse(named, context.cluster().required().config());
         return coordinator.deliver(nodes, module, call);
     }
 

@@ -19,37 +19,34 @@ import safekit.api.catalog.ModuleFileOperations;
 import safekit.api.config.ArchivePiece;
 import safekit.api.config.FileInfo;
 import safekit.node.admin.configure.Installer;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.delivery.DeliveryReceiver;
 import safekit.node.admin.install.Delivery;
 import safekit.node.admin.install.EditableFiles;
-import safekit.node.admin.install.Modules;
 import safekit.node.admin.install.Templates;
 import safekit.node.admin.install.TemporaryArchive;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.home.Home;
 import safekit.node.home.ModuleHome;
 
 /** Edits and packages the files of modules, and lists templates. */
-public record FileHandlers(Home home, Installer installer, DeliveryReceiver deliveries) {
-
+public record FileHandlers(
+        DaemonContext context, Installer installer, DeliveryReceiver deliveries) {
     public void register(Handlers handlers) {
-        handlers.add(ModuleFileOperations.TEMPLATES, _ -> new Templates(home).list());
+        handlers.add(ModuleFileOperations.TEMPLATES, _ -> new Templates(context.home()).list());
         handlers.add(
                 DraftOperations.READ_TEMPLATE,
-                call -> new Templates(home).read(call.get(DraftOperations.TEMPLATE)));
+                call -> new Templates(context.home()).read(call.get(DraftOperations.TEMPLATE)));
         handlers.addAction(ModuleFileOperations.PACKAGE, this::pack);
         handlers.addStream(ModuleFileOperations.DOWNLOAD, this::download);
-        handlers.add(ModuleFileOperations.LIST, call -> new EditableFiles(module(call)).list());
+        handlers.add(
+                ModuleFileOperations.LIST,
+                call -> new EditableFiles(context.installed(call)).list());
         handlers.add(
                 ModuleFileOperations.READ,
-                call -> new EditableFiles(module(call)).read(call.get(NAME)));
+                call -> new EditableFiles(context.installed(call)).read(call.get(NAME)));
         handlers.add(ModuleFileOperations.WRITE, this::write);
         handlers.addAction(ModuleFileOperations.DELETE, this::delete);
-    }
-
-    private ModuleHome module(Call call) throws IOException, CommandFailed {
-        return new Modules(home).required(call.module());
     }
 
     private FileInfo write(Call call) throws IOException, CommandFailed {
@@ -72,14 +69,14 @@ public record FileHandlers(Home home, Installer installer, DeliveryReceiver deli
     }
 
     private void pack(Call call) throws IOException, CommandFailed {
-        ModuleHome module = module(call);
+        ModuleHome module = context.installed(call);
         Path target = call.path(ModuleFileOperations.TARGET);
         UserPrincipal owner = null;
         if (call.caller().origin() == Caller.Origin.LOCAL) {
             var accounts = target.getFileSystem().getUserPrincipalLookupService();
             owner = accounts.lookupPrincipalByName(call.caller().user());
         }
-        try (var archive = new TemporaryArchive(home, module.name())) {
+        try (var archive = new TemporaryArchive(context.home(), module.name())) {
             archive.pack(module.current());
             archive.saveAs(target, owner);
         }
@@ -88,8 +85,8 @@ public record FileHandlers(Home home, Installer installer, DeliveryReceiver deli
 
     private void download(Call call, Consumer<ArchivePiece> pieces)
             throws IOException, CommandFailed {
-        ModuleHome module = module(call);
-        try (var archive = new TemporaryArchive(home, module.name())) {
+        ModuleHome module = context.installed(call);
+        try (var archive = new TemporaryArchive(context.home(), module.name())) {
             archive.pack(module.current());
             long size = Files.size(archive.file());
             try (InputStream in = Files.newInputStream(archive.file())) {

@@ -13,7 +13,6 @@ import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Operation;
 import safekit.api.Problem;
-import safekit.api.Progress;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.MonitoringOperations;
 import safekit.api.control.ControlPlan;
@@ -28,7 +27,9 @@ import safekit.core.protocol.local.LocalMessage.Request;
 import safekit.linux.concurrent.Poll;
 import safekit.linux.concurrent.Threads;
 import safekit.node.admin.context.DaemonContext;
+import safekit.node.admin.link.NodeClient;
 import safekit.node.admin.operation.Call;
+import safekit.node.admin.operation.ForwardingReporter;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.local.Reporter;
 
@@ -167,11 +168,11 @@ public record AllNodesHandlers(DaemonContext context) {
             }
             Request request = call.request(step.with(Common.USER, call.author() + "@" + own));
             var end = new CompletableFuture<Boolean>();
+            NodeClient client = context.client();
             try {
                 await(
                         Threads.call(
-                                "command for " + node,
-                                () -> context.client().askText(node, request, end)));
+                                "command for " + node, () -> client.askText(node, request, end)));
             } finally {
                 end.complete(true);
             }
@@ -213,35 +214,10 @@ public record AllNodesHandlers(DaemonContext context) {
     }
 
     /** Passes reports on, and gives up only when the job is cancelled. */
-    private record Unattended(Call call) implements Reporter {
-        @Override
-        public void step(String text) {
-            call.step(text);
-        }
-
-        @Override
-        public void warn(String text) {
-            call.warn(text);
-        }
-
-        @Override
-        public void scriptOutput(byte[] bytes) {
-            call.scriptOutput(bytes);
-        }
-
-        @Override
-        public void progress(Progress progress) {
-            call.progress(progress);
-        }
-
-        @Override
-        public boolean isCancelled() {
-            return call.isCancelled();
-        }
-
+    private record Unattended(Reporter target) implements ForwardingReporter {
         @Override
         public boolean isAbandoned() {
-            return call.isCancelled();
+            return target.isCancelled();
         }
     }
 }

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import safekit.api.CommandFailed;
-import safekit.api.Common;
 import safekit.api.Done;
 import safekit.api.Operation;
 import safekit.api.Problem;
@@ -69,7 +68,7 @@ public record DrainHandlers(DaemonContext context, MaintenanceKeeper keeper) {
     private void invoke(Operation<Done> operation, String module, Call call)
             throws IOException, CommandFailed {
         try {
-            context.handlers().invoke(operation.arguments().with(Common.MODULE, module), call);
+            context.handlers().invoke(operation, module, call);
         } catch (CommandFailed e) {
             throw new CommandFailed(
                             e.problem().code(),

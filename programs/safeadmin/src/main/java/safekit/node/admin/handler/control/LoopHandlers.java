@@ -36,9 +36,7 @@ public record LoopHandlers(DaemonContext context) {
             return runOnStored(action, module, config.service().loopLimit());
         }
         ModuleReply reply =
-                context.supervisor()
-                        .questions()
-                        .call(module.name(), "loop", action.name(), call.author());
+                context.calls().call(module.name(), "loop", action.name(), call.author());
         if (reply.code() != 0 && reply.errors().isEmpty()) {
             return new LoopStatus(true);
         }

@@ -128,17 +128,14 @@ public record MaintenanceHandlers(
     private void end(Call call) throws IOException, CommandFailed {
         ProcessIdentity owner = owner(call);
         boolean succeeded = call.get(MaintenanceOperations.EXIT_STATUS) == 0;
+        Handlers handlers = context.handlers();
         var failures = new ArrayList<CommandFailed>();
         for (String name : context.modules().configured()) {
             ModuleHome module = context.modules().required(name);
             var restart = ControlOperations.RESTART.arguments().with(Common.MODULE, name);
             try {
                 if (runs.isOwnedBy(module, owner)) {
-                    runs.end(
-                            module,
-                            succeeded,
-                            () -> context.handlers().invoke(restart, call),
-                            call);
+                    runs.end(module, succeeded, () -> handlers.invoke(restart, call), call);
                 }
             } catch (CommandFailed e) {
                 failures.add(e);

@@ -9,6 +9,7 @@ import safekit.core.ha.mirror.Command;
 import safekit.core.ha.mirror.ModuleCommand;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
+import safekit.node.admin.supervision.ModuleReply;
 import safekit.node.order.ModuleCommandCodec;
 
 /** Sends commands such as stop and swap to the process of a module. */
@@ -22,12 +23,8 @@ record ModuleCommands(DaemonContext context) {
     /** Returns when the module has accepted the command; fails with its reason if it refuses. */
     void send(ModuleCommand order, Call call) throws IOException, CommandFailed {
         String module = context.configured(call).name();
-        context.supervisor()
-                .questions()
-                .call(module, ModuleCommandCodec.request(order))
-                .accepted(call)
-                .lines()
-                .forEach(call::step);
+        ModuleReply reply = context.calls().call(module, ModuleCommandCodec.request(order));
+        reply.accepted(call).lines().forEach(call::step);
     }
 
     /** A running module would refuse such a command itself, but this one may be stopped. */

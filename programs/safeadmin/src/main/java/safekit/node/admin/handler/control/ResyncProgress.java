@@ -90,7 +90,7 @@ final class ResyncProgress {
     /** Empty if this node's module does not have the resource. */
     private String resource(String name, boolean onPeer) throws IOException, CommandFailed {
         if (!onPeer) {
-            return context.supervisor().questions().call(module, "get", name).output().strip();
+            return context.calls().call(module, "get", name).output().strip();
         }
         var get =
                 MonitoringOperations.GET

@@ -82,7 +82,7 @@ public record StopHandlers(DaemonContext context) {
 
     private void askToStop(String module, Request request) {
         try {
-            context.supervisor().questions().ask(module, request, _ -> {});
+            context.calls().ask(module, request, _ -> {});
         } catch (IOException noAnswer) {
             context.supervisor().killForGood(module);
         }

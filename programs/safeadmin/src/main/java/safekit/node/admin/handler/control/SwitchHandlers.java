@@ -56,11 +56,7 @@ public record SwitchHandlers(DaemonContext context) {
         ModuleHome module = context.configured(call);
         String value = call.get(SwitchOperations.VALUE);
         UserSetting.of(module, UserSetting.BOOT).write(value.equals("on"), call.author());
-        if (context.runs(module.name())) {
-            context.askModule(call, module.name(), UserSetting.BOOT, value);
-        } else {
-            context.records().setResource(module.name(), "usersetting.boot", value, call.author());
-        }
+        announce(module.name(), UserSetting.BOOT, value, call);
     }
 
     private BootSettings bootStatus(Call call) throws IOException, CommandFailed {
@@ -96,11 +92,15 @@ public record SwitchHandlers(DaemonContext context) {
         if (value.equals("on") && new MaintenanceFiles(module).window().on()) {
             call.warn("Note: this takes effect after: safekit maintenance off -m " + module.name());
         }
-        if (context.runs(module.name())) {
-            context.askModule(call, module.name(), setting, value);
+        announce(module.name(), setting, value, call);
+    }
+
+    private void announce(String module, String setting, String value, Call call)
+            throws IOException, CommandFailed {
+        if (context.runs(module)) {
+            context.askModule(call, module, setting, value);
         } else {
-            context.records()
-                    .setResource(module.name(), "usersetting." + setting, value, call.author());
+            context.records().setResource(module, "usersetting." + setting, value, call.author());
         }
     }
 

@@ -9,13 +9,13 @@ import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.replication.Image;
 import safekit.core.config.module.replication.Paths;
 import safekit.core.config.module.replication.ReplicatedDirectory;
-import safekit.node.admin.install.Modules;
+import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
 import safekit.node.script.ImageScript;
 
 /** Grows an image, and deletes or recovers the files that it hides. */
-public record ImageHandlers(Modules modules) {
+public record ImageHandlers(DaemonContext context) {
     public void register(Handlers handlers) {
         handlers.addAction(ImageOperations.GROW, this::grow);
         handlers.addAction(ImageOperations.PURGE, call -> run(call, "purge", 0));
@@ -33,7 +33,7 @@ public record ImageHandlers(Modules modules) {
     }
 
     private void run(Call call, String action, long bytes) throws IOException, CommandFailed {
-        var script = new ImageScript(modules.requiredActive(call.module()).home(), directory(call));
+        var script = new ImageScript(context.configured(call).home(), directory(call));
         try {
             call.step(script.run(action, bytes));
         } catch (IOException e) {
@@ -42,7 +42,7 @@ public record ImageHandlers(Modules modules) {
     }
 
     private String directory(Call call) throws IOException, CommandFailed {
-        ModuleConfig config = modules.active(call.module());
+        ModuleConfig config = context.modules().active(call.module());
         List<String> all =
                 config == null
                         ? List.of()

@@ -12,6 +12,7 @@ import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
 import safekit.api.catalog.DraftOperations;
 import safekit.api.config.ModuleData;
+import safekit.api.config.ModuleData.Directory;
 import safekit.core.config.init.DataSummary;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.service.Mode;
@@ -48,49 +49,36 @@ public final class ModuleDataHandlers {
         if (config == null || config.mode() != Mode.MIRROR) {
             throw new CommandFailed(Code.UNSUPPORTED, module.name() + " is not a mirror");
         }
-        var counts = new LinkedHashMap<String, TimedTasks.Running<ModuleData.Directory>>();
+        var counts = new LinkedHashMap<String, TimedTasks.Running<Directory>>();
         for (Path directory : FreedDirectories.of(config)) {
             String path = directory.toString();
             counts.put(path, tasks.start(path, HANGING, () -> count(directory)));
         }
-        var directories = new ArrayList<ModuleData.Directory>();
-        counts.forEach(
-                (path, count) -> {
-                    try {
-                        directories.add(count.await());
-                    } catch (IOException | TimeoutException failed) {
-                        directories.add(
-                                new ModuleData.Directory(
-                                        path,
-                                        null,
-                                        0,
-                                        0,
-                                        null,
-                                        false,
-                                        String.valueOf(failed.getMessage())));
-                    }
-                });
+        var directories = new ArrayList<Directory>();
+        for (var count : counts.entrySet()) {
+            try {
+                directories.add(count.getValue().await());
+            } catch (IOException | TimeoutException failed) {
+                String why = String.valueOf(failed.getMessage());
+                directories.add(new Directory(count.getKey(), null, 0, 0, null, false, why));
+            }
+        }
         Path generation = module.generationSlots();
         return new ModuleData(
                 Files.exists(generation) && GenerationFile.read(generation).held() != 0,
                 directories);
     }
 
-    private static ModuleData.Directory count(Path directory) throws IOException {
+    private static Directory count(Path directory) throws IOException {
+        String path = directory.toString();
         if (Files.notExists(directory)) {
-            return new ModuleData.Directory(directory.toString(), false, 0, 0, null, true, null);
+            return new Directory(path, false, 0, 0, null, true, null);
         }
         // This fails on a dead mount, and follows a link, which the counter would take for one
         // file.
         DataSummary found = FileCounter.count(List.of(directory.toRealPath()), COUNTING);
         Long modified = found.files() == 0 ? null : found.newestChange();
-        return new ModuleData.Directory(
-                directory.toString(),
-                true,
-                found.files(),
-                found.bytes(),
-                modified,
-                found.complete(),
-                null);
+        return new Directory(
+                path, true, found.files(), found.bytes(), modified, found.complete(), null);
     }
 }

@@ -91,9 +91,8 @@ public record QuarantineHandlers(DaemonContext context) {
                         new QuarantineList.Entry(id, acknowledged, summary(all.read(id)), null));
             } catch (IOException unreadable) {
                 // A power failure can leave one without a manifest, which must not hide the others.
-                entries.add(
-                        new QuarantineList.Entry(
-                                id, acknowledged, null, String.valueOf(unreadable.getMessage())));
+                String why = String.valueOf(unreadable.getMessage());
+                entries.add(new QuarantineList.Entry(id, acknowledged, null, why));
             }
         }
         return new QuarantineList(entries);
@@ -247,12 +246,10 @@ public record QuarantineHandlers(DaemonContext context) {
         String id = call.get(QuarantineOperations.ID);
         List<String> ids = all.ids();
         if (!ids.contains(id)) {
+            String known = ids.isEmpty() ? "" : "; there are " + String.join(", ", ids);
             throw new CommandFailed(
                     Code.NOT_FOUND,
-                    "there is no quarantine '%s' on this node%s"
-                            .formatted(
-                                    id,
-                                    ids.isEmpty() ? "" : "; there are " + String.join(", ", ids)));
+                    "there is no quarantine '%s' on this node%s".formatted(id, known));
         }
         return id;
     }

@@ -21,7 +21,7 @@ import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.link.Prober;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
-import safekit.node.admin.topology.ClusterPreview;
+import safekit.node.admin.topology.ClusterEffects;
 import safekit.node.cluster.Cluster;
 import safekit.node.cluster.ClusterChecks;
 import safekit.node.cluster.OwnNode;
@@ -81,7 +81,7 @@ public record ClusterDraftHandlers(DaemonContext context) {
         var applied = context.cluster().confinfo();
         return new ClusterImpact(
                 validation,
-                ClusterPreview.refusal(now, parsed.usable()),
+                ClusterEffects.refusal(now, parsed.usable()),
                 applied != null && applied.locked(),
                 change.coming(),
                 renamed,
@@ -99,12 +99,7 @@ public record ClusterDraftHandlers(DaemonContext context) {
                     now.ownNode(), true, "this node's version of SafeKit finds errors in " + FILE);
         }
         try {
-            return ClusterPreview.here(
-                    context.home(),
-                    context.modules(),
-                    context.supervisor().running(),
-                    now,
-                    next.usable());
+            return new ClusterEffects(context, now).preview(next.usable());
         } catch (IOException failed) {
             return ClusterImpact.Node.unknown(
                     now.ownNode(), true, String.valueOf(failed.getMessage()));

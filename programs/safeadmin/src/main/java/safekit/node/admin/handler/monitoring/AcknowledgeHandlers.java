@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Problem.Code;
@@ -65,11 +66,9 @@ public record AcknowledgeHandlers(DaemonContext context, StatusHandlers status) 
                             "safekit status");
         }
         store(notices);
-        warnings.forEach(
-                each ->
-                        call.step(
-                                "Acknowledged until %s: %s."
-                                        .formatted(time, each.title(Language.ENGLISH))));
+        for (Problem each : warnings) {
+            call.step("Acknowledged until %s: %s.".formatted(time, each.title(Language.ENGLISH)));
+        }
     }
 
     /** The selected warnings. Those that are acknowledged already get a new reason and expiry. */
@@ -78,18 +77,13 @@ public record AcknowledgeHandlers(DaemonContext context, StatusHandlers status) 
         // An API key for one module must not silence the warnings of its nodes.
         String module = call.has(Common.MODULE) ? call.module() : "";
         List<Problem> all = status.status(call).problems();
+        Predicate<Problem> isCovered =
+                warning -> all.stream().anyMatch(notice -> Acknowledgement.covers(notice, warning));
         List<Problem> warnings =
                 all.stream()
                         .filter(each -> module.isEmpty() || each.module().equals(module))
                         .filter(each -> each.code() == code && each.severity() != Severity.CRITICAL)
-                        .filter(
-                                each ->
-                                        each.severity() == Severity.WARNING
-                                                || all.stream()
-                                                        .anyMatch(
-                                                                notice ->
-                                                                        Acknowledgement.covers(
-                                                                                notice, each)))
+                        .filter(each -> each.severity() == Severity.WARNING || isCovered.test(each))
                         .toList();
         if (warnings.isEmpty()) {
             throw new CommandFailed(
@@ -127,14 +121,12 @@ public record AcknowledgeHandlers(DaemonContext context, StatusHandlers status) 
 
     private static ProblemCode code(Call call) throws CommandFailed {
         String typed = call.get(MonitoringOperations.PROBLEM_CODE);
-        return ProblemCode.find(typed.strip().toUpperCase(Locale.ROOT).replace('-', '_'))
-                .orElseThrow(
-                        () ->
-                                new CommandFailed(
-                                                Code.INVALID_ARGUMENT,
-                                                "'%s' is not a problem code".formatted(typed))
-                                        .advise(
-                                                "%s shows the code below each problem",
-                                                "safekit status"));
+        var code = ProblemCode.find(typed.strip().toUpperCase(Locale.ROOT).replace('-', '_'));
+        if (code.isEmpty()) {
+            throw new CommandFailed(
+                            Code.INVALID_ARGUMENT, "'%s' is not a problem code".formatted(typed))
+                    .advise("%s shows the code below each problem", "safekit status");
+        }
+        return code.get();
     }
 }

@@ -1,12 +1,18 @@
 package safekit.node.admin.handler.monitoring;
 
+import java.util.Collection;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import safekit.api.CommandFailed;
 import safekit.api.Problem;
 import safekit.api.Role;
+import safekit.core.config.module.KnownResources;
+import safekit.core.config.module.ModuleConfig;
+import safekit.core.config.module.ModuleRules;
 import safekit.core.config.module.checker.Checker;
 import safekit.core.ha.failover.DefaultRules;
+import safekit.node.admin.operation.Call;
 
 /** Decides who may assign what with {@code safekit set}. */
 final class AssignmentRules {
@@ -56,6 +62,25 @@ final class AssignmentRules {
                     Problem.Code.FORBIDDEN,
                     "overriding the result of the checker %s needs the role Admin"
                             .formatted(resource));
+        }
+    }
+
+    /**
+     * Warns about a resource name or value that is probably mistyped.
+     *
+     * @param assigned the resources that have a value; those of checkers and rules are known anyway
+     */
+    static void warnIfDoubtful(
+            ModuleConfig config,
+            Collection<String> assigned,
+            String name,
+            String value,
+            Call call) {
+        Set<String> names = new TreeSet<>(assigned);
+        config.checkers().forEach(checker -> names.add(checker.resource()));
+        String doubt = new KnownResources(names, ModuleRules.of(config)).doubt(name, value);
+        if (!doubt.isEmpty()) {
+            call.warn("Note: " + doubt);
         }
     }
 

@@ -3,33 +3,22 @@ package safekit.node.admin.handler.monitoring;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
-import safekit.api.Progress;
+import safekit.core.config.module.ModuleConfig;
 import safekit.node.admin.install.CommandScript;
 import safekit.node.admin.install.Modules;
+import safekit.node.admin.operation.ForwardingReporter;
 import safekit.node.home.ModuleHome;
 import safekit.node.local.Reporter;
 
 /** Runs a module's script whose output is part of a query's result. */
-final class CapturedScript implements Reporter {
-    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
-    private final Reporter caller;
-
-    private CapturedScript(Reporter caller) {
-        this.caller = caller;
-    }
-
+record CapturedScript(Reporter target, ByteArrayOutputStream output) implements ForwardingReporter {
     /** Returns what the script wrote; nothing if it is missing or the module is not configured. */
     static byte[] run(Modules modules, ModuleHome module, String script, Reporter caller)
             throws IOException {
-        var captured = new CapturedScript(caller);
+        var captured = new CapturedScript(caller, new ByteArrayOutputStream());
         if (modules.isConfigured(module.name())) {
-            CommandScript.run(
-                    module,
-                    module.userBin(),
-                    script,
-                    modules.active(module.name()),
-                    List.of(),
-                    captured);
+            ModuleConfig config = modules.active(module.name());
+            CommandScript.run(module, module.userBin(), script, config, List.of(), captured);
         }
         return captured.output.toByteArray();
     }
@@ -37,30 +26,5 @@ final class CapturedScript implements Reporter {
     @Override
     public void scriptOutput(byte[] bytes) {
         output.writeBytes(bytes);
-    }
-
-    @Override
-    public void step(String text) {
-        caller.step(text);
-    }
-
-    @Override
-    public void warn(String text) {
-        caller.warn(text);
-    }
-
-    @Override
-    public void progress(Progress progress) {
-        caller.progress(progress);
-    }
-
-    @Override
-    public boolean isCancelled() {
-        return caller.isCancelled();
-    }
-
-    @Override
-    public boolean isAbandoned() {
-        return caller.isAbandoned();
     }
 }

@@ -78,11 +78,8 @@ public record LogHandlers(DaemonContext context) {
         if (language != null && !language.equals("en")) {
             call.warn("The messages are in English: no catalogue for '%s'".formatted(language));
         }
-        return context.records()
-                .log(
-                        module,
-                        call.get(MonitoringOperations.COUNT),
-                        call.has(MonitoringOperations.ALL_LEVELS));
+        int count = call.get(MonitoringOperations.COUNT);
+        return context.records().log(module, count, call.has(MonitoringOperations.ALL_LEVELS));
     }
 
     private CommandHistory commandLog(Call call) throws IOException {

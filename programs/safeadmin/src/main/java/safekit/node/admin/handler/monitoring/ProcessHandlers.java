@@ -3,9 +3,11 @@ package safekit.node.admin.handler.monitoring;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Problem;
@@ -130,22 +132,16 @@ public record ProcessHandlers(Home home) {
      * called it.
      */
     private static Set<ProcessEntry> spared(ProcessTable table, Call call) {
-        var callers = new HashSet<ProcessEntry>();
+        var parents = new HashMap<Integer, Integer>();
+        table.processes().forEach(each -> parents.putIfAbsent(each.id(), each.parent()));
         var ids = new HashSet<Integer>();
         ids.add((int) ProcessHandle.current().pid());
         for (int id = call.get(Common.PID); id > 1 && ids.add(id); ) {
-            int of = id;
-            id =
-                    table.processes().stream()
-                            .filter(each -> each.id() == of)
-                            .mapToInt(ProcessEntry::parent)
-                            .findFirst()
-                            .orElse(0);
+            id = parents.getOrDefault(id, 0);
         }
-        table.processes().stream()
+        return table.processes().stream()
                 .filter(each -> ids.contains(each.id()) || isOurs(each))
-                .forEach(callers::add);
-        return callers;
+                .collect(Collectors.toSet());
     }
 
     private static boolean isOurs(ProcessEntry process) {
@@ -153,15 +149,11 @@ public record ProcessHandlers(Home home) {
     }
 
     private static ProcessList listOf(List<ProcessEntry> processes) {
-        return new ProcessList(
-                processes.stream()
-                        .map(
-                                each ->
-                                        new ProcessList.Entry(
-                                                each.id(),
-                                                each.parent(),
-                                                each.name(),
-                                                each.arguments()))
-                        .toList());
+        var list = new ArrayList<ProcessList.Entry>();
+        for (ProcessEntry each : processes) {
+            list.add(
+                    new ProcessList.Entry(each.id(), each.parent(), each.name(), each.arguments()));
+        }
+        return new ProcessList(list);
     }
 }

@@ -40,12 +40,8 @@ public record StateHandlers(DaemonContext context, SharedStates sharedStates) {
         boolean verbose = call.has(MonitoringOperations.VERBOSE);
         if (!call.has(Common.MODULE)) {
             Long refused = verbose ? context.members().refused() : null;
-            return new StateReport(
-                    StateReport.View.LIST,
-                    statesOf(call, context.modules().configured()),
-                    refused,
-                    null,
-                    null);
+            List<StateReport.Module> all = statesOf(call, context.modules().configured());
+            return new StateReport(StateReport.View.LIST, all, refused, null, null);
         }
         if (!verbose) {
             return stateOf(call, StateReport.View.STATE);
@@ -127,7 +123,7 @@ public record StateHandlers(DaemonContext context, SharedStates sharedStates) {
         String name = module.name();
         String resource = call.get(MonitoringOperations.RESOURCE);
         if (context.runs(name)) {
-            ModuleReply reply = context.supervisor().questions().call(name, "get", resource);
+            ModuleReply reply = context.calls().call(name, "get", resource);
             if (Refusal.UNKNOWN_RESOURCE.isIn(reply.errors())) {
                 throw new CommandFailed(Problem.Code.NOT_FOUND, "no resource " + resource);
             }
@@ -152,20 +148,19 @@ public record StateHandlers(DaemonContext context, SharedStates sharedStates) {
         AssignmentRules.require(resource, value, call.caller().role());
         ModuleConfig config = context.modules().active(name);
         if (config != null && !resource.startsWith("custom.")) {
-            List<String> assigned =
-                    context.records().resources(name).stream().map(Records.Resource::name).toList();
-            new AssignmentCheck(config, assigned).warnIfDoubtful(resource, value, call);
+            AssignmentRules.warnIfDoubtful(config, assigned(name), resource, value, call);
         }
         if (context.runs(name)) {
             context.askModule(call, name, "set", resource, value, call.author(), logging(call));
-        } else {
-            List<String> stored =
-                    context.records().resources(name).stream().map(Records.Resource::name).toList();
-            if (!ResourceLimit.admits(stored, resource)) {
-                throw new CommandFailed(Problem.Code.CONFLICT, ResourceLimit.refusal(name));
-            }
+        } else if (ResourceLimit.admits(assigned(name), resource)) {
             context.records().setResource(name, resource, value, call.author());
+        } else {
+            throw new CommandFailed(Problem.Code.CONFLICT, ResourceLimit.refusal(name));
         }
+    }
+
+    private List<String> assigned(String module) {
+        return context.records().resources(module).stream().map(Records.Resource::name).toList();
     }
 
     /** Whether the module process is to log the assignment, in the words of its protocol. */

@@ -60,8 +60,10 @@ public record WhatIfHandlers(DaemonContext context) {
         context.records()
                 .resources(home.name())
                 .forEach(each -> known.put(each.name(), each.value()));
-        var check = new AssignmentCheck(config, known.keySet());
-        assumed.forEach((name, value) -> check.warnIfDoubtful(name.toString(), value, call));
+        assumed.forEach(
+                (name, value) ->
+                        AssignmentRules.warnIfDoubtful(
+                                config, known.keySet(), name.toString(), value, call));
         var lines = new ArrayList<String>();
         DisplayState state = context.states().of(home.name());
         if (state.state() == ModuleState.STOP) {

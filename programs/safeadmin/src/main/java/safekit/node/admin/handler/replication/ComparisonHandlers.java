@@ -46,15 +46,9 @@ public record ComparisonHandlers(DaemonContext context) {
         context.askModule(call, module, "data", question);
         var lines = new ArrayList<String>();
         while (!call.isAbandoned()) {
+            String offset = Integer.toString(lines.size());
             List<String> page =
-                    context.askModule(
-                                    call,
-                                    module,
-                                    "data-page",
-                                    question,
-                                    Integer.toString(lines.size()))
-                            .lines()
-                            .toList();
+                    context.askModule(call, module, "data-page", question, offset).lines().toList();
             List<String> fresh = page.subList(1, page.size());
             lines.addAll(fresh);
             boolean last = !page.getFirst().equals("more");
@@ -78,10 +72,7 @@ public record ComparisonHandlers(DaemonContext context) {
 
     /** A module process of an earlier version refuses this question, so there is no progress. */
     private void reportProgress(String module, Call call) throws IOException, CommandFailed {
-        ModuleReply reply =
-                context.supervisor()
-                        .questions()
-                        .call(module, "data-page", "RFSVERIFY_PROGRESS", "0");
+        ModuleReply reply = context.calls().call(module, "data-page", "RFSVERIFY_PROGRESS", "0");
         if (reply.code() == 0) {
             List<String> page = reply.output().lines().toList();
             long percent = Long.parseLong(page.get(1));

@@ -19,7 +19,9 @@ import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.install.FreedDirectories;
 import safekit.node.admin.operation.Call;
 import safekit.node.admin.operation.Handlers;
+import safekit.node.admin.proxy.Records;
 import safekit.node.admin.supervision.ExclusiveWork;
+import safekit.node.admin.supervision.Supervisor;
 import safekit.node.home.ModuleHome;
 import safekit.node.store.GenerationFile;
 
@@ -109,17 +111,11 @@ public record ResyncHandlers(DaemonContext context) {
         boolean prim = call.get(ReplicationOperations.BACKUP_ROLE).equals("prim");
         if (prim && context.runs(module.name())) {
             sendPolicy(module, SyncPolicy.Kind.PRIM, uid, checked, call);
-            return;
+        } else if (prim) {
+            whileStopped(module, () -> backedUp(module, uid, checked, call.author()));
+        } else {
+            whileStopped(module, () -> restored(module, uid, checked, call.author()));
         }
-        whileStopped(
-                module,
-                () -> {
-                    if (prim) {
-                        backedUp(module, uid, checked, call.author());
-                    } else {
-                        restored(module, uid, checked, call.author());
-                    }
-                });
     }
 
     private void backedUp(ModuleHome module, String uid, boolean checked, String author)
@@ -194,29 +190,26 @@ public record ResyncHandlers(DaemonContext context) {
      */
     private void whileStopped(ModuleHome module, ExclusiveWork work)
             throws IOException, CommandFailed {
-        context.supervisor()
-                .whileStopped(
-                        module.name(),
-                        () -> {
-                            context.supervisor().configurationChanged(module.name(), false);
-                            try {
-                                work.run();
-                            } finally {
-                                context.supervisor().configurationChanged(module.name(), true);
-                            }
-                        });
+        Supervisor supervisor = context.supervisor();
+        supervisor.whileStopped(
+                module.name(),
+                () -> {
+                    supervisor.configurationChanged(module.name(), false);
+                    try {
+                        work.run();
+                    } finally {
+                        supervisor.configurationChanged(module.name(), true);
+                    }
+                });
     }
 
     private void policy(ModuleHome module, UnaryOperator<GenerationRecord> moment, String author)
             throws IOException, CommandFailed {
         SyncPolicy policy = change(module, moment).policy();
-        context.records()
-                .setResource(module.name(), ResyncPolicy.MODE_RESOURCE, policy.mode(), author);
-        context.records()
-                .setResource(module.name(), ResyncPolicy.ROLE_RESOURCE, policy.role(), author);
-        context.records()
-                .setResource(
-                        module.name(), ResyncPolicy.BACKUP_RESOURCE, policy.uidShown(), author);
+        Records records = context.records();
+        records.setResource(module.name(), ResyncPolicy.MODE_RESOURCE, policy.mode(), author);
+        records.setResource(module.name(), ResyncPolicy.ROLE_RESOURCE, policy.role(), author);
+        records.setResource(module.name(), ResyncPolicy.BACKUP_RESOURCE, policy.uidShown(), author);
     }
 
     private static GenerationRecord change(
