@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Caller;
 import safekit.api.CommandFailed;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.core.base.ModuleState;
 import safekit.core.config.compare.SharedSettings;
 import safekit.core.config.module.ModuleConfig;
@@ -471,7 +471,7 @@ final class Daemon implements ModuleSight, AutoCloseable {
     private MemberTable own() throws IOException, CommandFailed {
         MemberTable.Confinfo confinfo = cluster.confinfo();
         if (confinfo == null) {
-            throw new CommandFailed(Problem.Code.CONFLICT, "the cluster is not configured");
+            throw new CommandFailed(Code.CONFLICT, "the cluster is not configured");
         }
         List<MemberTable.Module> table = new ArrayList<>();
         for (String name : modules.configured()) {

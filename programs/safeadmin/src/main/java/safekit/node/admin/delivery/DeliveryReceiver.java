@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.config.DeliveryBegun;
 import safekit.api.config.DeliveryOutcome;
 import safekit.core.config.delivery.Held;
@@ -150,7 +150,7 @@ public final class DeliveryReceiver {
         if (size + piece.length > Delivery.LARGEST) {
             Files.deleteIfExists(archive);
             throw new CommandFailed(
-                    Problem.Code.TOO_LARGE,
+                    Code.TOO_LARGE,
                     "the configuration of %s is larger than %d MiB: it is refused"
                             .formatted(module, Delivery.LARGEST >> 20));
         }

@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.DeliveryOperations;
 import safekit.api.config.DeliveryOutcome;
 import safekit.core.config.delivery.Held;
@@ -246,7 +246,7 @@ public final class MissedConfigurations {
         Request request = NodeClient.request(step);
         if (client.local(ROOT).ask(request, each -> output.append(each.text())) != 0) {
             retries.put(module, Deadline.after(PAUSE));
-            throw new CommandFailed(Problem.Code.FAILED, "the interrupted -E does not end")
+            throw new CommandFailed(Code.FAILED, "the interrupted -E does not end")
                     .because(output.toString());
         }
     }
@@ -285,7 +285,7 @@ public final class MissedConfigurations {
         try (NodeSession session = client.local(ROOT)) {
             var steps = new DeliverySteps(context, self, session);
             if (steps.begin(from, true) == null) {
-                throw new CommandFailed(Problem.Code.BUSY, output.toString());
+                throw new CommandFailed(Code.BUSY, output.toString());
             }
             boolean applied =
                     steps.send(missed.content())
@@ -300,7 +300,7 @@ public final class MissedConfigurations {
             if (!applied || !ended) {
                 retries.put(module, Deadline.after(PAUSE));
                 throw new CommandFailed(
-                                Problem.Code.FAILED,
+                                Code.FAILED,
                                 "it does not get the configuration that %s has".formatted(from))
                         .because(output.toString());
             }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.api.Arguments;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.DeliveryOperations;
 import safekit.api.catalog.ModuleOperations;
 import safekit.api.config.ExportedModule;
@@ -99,8 +99,7 @@ public record ModuleDelivery(DaemonContext context) {
         try (var run = new Run(nodes, module, content, sessions, call, preparation)) {
             if (content.mirror() && nodes.size() > 2) {
                 throw new CommandFailed(
-                                Problem.Code.INVALID_ARGUMENT,
-                                module + " is a mirror, which has two nodes")
+                                Code.INVALID_ARGUMENT, module + " is a mirror, which has two nodes")
                         .advise(
                                 "name them, as in %s",
                                 "safekit -H %s,%s -E %s"
@@ -138,11 +137,11 @@ public record ModuleDelivery(DaemonContext context) {
         }
         if (call.isCancelled()) {
             throw new CommandFailed(
-                    Problem.Code.CANCELLED,
+                    Code.CANCELLED,
                     "the job was cancelled, so all nodes keep their configuration of " + module);
         }
         throw new CommandFailed(
-                Problem.Code.FAILED,
+                Code.FAILED,
                 "%s does not take the configuration of %s, so all nodes keep the one that they had"
                         .formatted(result.refused(), module));
     }
@@ -204,7 +203,7 @@ public record ModuleDelivery(DaemonContext context) {
             }
             if (reached.isEmpty()) {
                 throw new CommandFailed(
-                        Problem.Code.UNREACHABLE,
+                        Code.UNREACHABLE,
                         "none of these nodes is there: " + String.join(", ", nodes));
             }
             if (!reached.contains(sessions.ownNode())) {

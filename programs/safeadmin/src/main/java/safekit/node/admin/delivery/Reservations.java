@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.linux.concurrent.Poll;
 
 /** The deliveries in progress on this node, at most one per module. Thread-safe. */
@@ -48,7 +48,7 @@ final class Reservations {
         }
         if (!other.isIdleFor(TIMEOUT) && !isOffline.test(other.sender)) {
             throw new CommandFailed(
-                            Problem.Code.BUSY,
+                            Code.BUSY,
                             "%s configures the module %s on several nodes just now"
                                     .formatted(other.author, module))
                     .advise("try again when that has ended");
@@ -61,8 +61,7 @@ final class Reservations {
         Reservation found = byModule.get(module);
         if (found == null || !found.id.equals(id)) {
             throw new CommandFailed(
-                            Problem.Code.CONFLICT,
-                            "this delivery of %s has ended".formatted(module))
+                            Code.CONFLICT, "this delivery of %s has ended".formatted(module))
                     .advise("give the command again");
         }
         found.touch();

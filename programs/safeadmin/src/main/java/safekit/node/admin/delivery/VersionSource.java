@@ -12,7 +12,7 @@ import java.util.Base64;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Operation;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.DeliveryOperations;
 import safekit.api.config.DeliveryCopy;
 import safekit.api.config.DeliveryOutcome;
@@ -91,7 +91,7 @@ record VersionSource(NodeSession.Opener sessions, String node, String module) {
     }
 
     private CommandFailed refusal(String reply) {
-        return new CommandFailed(Problem.Code.FAILED, node + " says").because(reply);
+        return new CommandFailed(Code.FAILED, node + " says").because(reply);
     }
 
     /** Opens a session that is closed after the timeout. */

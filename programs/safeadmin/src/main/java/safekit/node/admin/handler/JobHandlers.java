@@ -5,7 +5,7 @@ import java.time.Duration;
 import safekit.api.Access;
 import safekit.api.CommandFailed;
 import safekit.api.Operation;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.Progress;
 import safekit.api.catalog.Catalog;
 import safekit.api.catalog.JobOperations;
@@ -63,8 +63,7 @@ public record JobHandlers(Jobs jobs) {
         Job job = job(call);
         long id = job.summary().id();
         if (!job.isRunning()) {
-            throw new CommandFailed(
-                            Problem.Code.CONFLICT, "the job %d has already ended".formatted(id))
+            throw new CommandFailed(Code.CONFLICT, "the job %d has already ended".formatted(id))
                     .advise("%s shows its outcome", "safekit job show " + id);
         }
         job.cancel();

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.Progress;
 import safekit.api.Result;
 import safekit.api.job.JobReport;
@@ -132,10 +133,7 @@ public final class Job implements Reporter {
     }
 
     public void fail(Problem why) {
-        end(
-                cancelled || why.code() == Problem.Code.CANCELLED ? State.CANCELLED : State.FAILED,
-                null,
-                why);
+        end(cancelled || why.code() == Code.CANCELLED ? State.CANCELLED : State.FAILED, null, why);
     }
 
     private synchronized void end(State state, @Nullable Result value, @Nullable Problem why) {

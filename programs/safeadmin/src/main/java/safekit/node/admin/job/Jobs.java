@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import safekit.api.CommandFailed;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.job.JobSummary;
 
 /** The running jobs of this node and the most recent finished ones. Thread-safe. */
@@ -55,7 +55,7 @@ public final class Jobs {
                 return job;
             }
         }
-        throw new CommandFailed(Problem.Code.NOT_FOUND, "this node has no job " + id)
+        throw new CommandFailed(Code.NOT_FOUND, "this node has no job " + id)
                 .advise(
                         "%s shows the recent ones, and %s also older commands",
                         "safekit job list", "safekit cmdlog");

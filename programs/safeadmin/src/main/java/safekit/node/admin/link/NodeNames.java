@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import safekit.api.CommandFailed;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.core.config.Spelling;
 import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.cluster.Lan;
@@ -41,7 +41,7 @@ public final class NodeNames {
         Matcher url = URL.matcher(given);
         String name = (url.matches() ? url.group(1) : given).replaceFirst("^\\[(.*)\\]$", "$1");
         if (name.isEmpty()) {
-            throw new CommandFailed(Problem.Code.INVALID_ARGUMENT, "-H names no node")
+            throw new CommandFailed(Code.INVALID_ARGUMENT, "-H names no node")
                     .advise("name nodes of this cluster, or \"*\"");
         }
         for (Lan lan : config.lans()) {
@@ -56,7 +56,7 @@ public final class NodeNames {
         }
         if (url.matches()) {
             throw new CommandFailed(
-                    Problem.Code.NOT_FOUND,
+                    Code.NOT_FOUND,
                     ("'%s' is no node of this cluster. To reach another cluster, set SAFEKIT_API_KEY"
                                     + " and give -H only its URLs")
                             .formatted(given));
@@ -64,6 +64,6 @@ public final class NodeNames {
         String hint = Spelling.hint(name, config.nodes());
         String advice = hint.isEmpty() ? "it has " + String.join(", ", config.nodes()) : hint;
         throw new CommandFailed(
-                Problem.Code.NOT_FOUND, "the cluster has no node '%s'; %s".formatted(name, advice));
+                Code.NOT_FOUND, "the cluster has no node '%s'; %s".formatted(name, advice));
     }
 }

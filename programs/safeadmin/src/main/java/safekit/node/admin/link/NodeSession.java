@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.core.protocol.local.LocalMessage;
 import safekit.core.protocol.local.LocalMessage.Output;
 import safekit.core.protocol.local.LocalMessage.Request;
@@ -91,7 +91,7 @@ public interface NodeSession extends AutoCloseable {
                         output -> (output.stream() == 1 ? out : errors).writeBytes(output.bytes()));
         if (code != 0) {
             String reason = errors.toString(StandardCharsets.UTF_8).strip();
-            throw new CommandFailed(Problem.Code.FAILED, reason.replaceFirst("^Error: ", ""));
+            throw new CommandFailed(Code.FAILED, reason.replaceFirst("^Error: ", ""));
         }
         return out.toString(StandardCharsets.UTF_8);
     }

@@ -14,6 +14,7 @@ import safekit.api.Common;
 import safekit.api.Operation;
 import safekit.api.Operation.Trait;
 import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.Result;
 import safekit.api.Role;
 import safekit.api.catalog.Catalog;
@@ -138,8 +139,7 @@ public final class Dispatcher {
 
     private Call admitted(Call call, boolean isJob) throws IOException, CommandFailed {
         if (isJob && call.caller().isWebUser() && runningWebJobs() >= MAX_WEB_JOBS) {
-            throw new CommandFailed(
-                            Problem.Code.BUSY, "too many actions of network clients are running")
+            throw new CommandFailed(Code.BUSY, "too many actions of network clients are running")
                     .advise("%s shows them", "safekit job list");
         }
         handlers.checkPrecondition(call);
@@ -154,7 +154,7 @@ public final class Dispatcher {
 
     private static Arguments<?> parse(List<String> words) throws CommandFailed {
         if (words.isEmpty()) {
-            throw new CommandFailed(Problem.Code.INVALID_ARGUMENT, "the request holds no command");
+            throw new CommandFailed(Code.INVALID_ARGUMENT, "the request holds no command");
         }
         Operation<?> operation = Catalog.find(words.getFirst());
         if (operation == null) {
@@ -246,7 +246,7 @@ public final class Dispatcher {
         try {
             Threads.start("job " + job.summary().id(), work::run);
         } catch (OutOfMemoryError noThread) {
-            job.fail(Problem.of(Problem.Code.BUSY, "safeadmin cannot start another thread"));
+            job.fail(Problem.of(Code.BUSY, "safeadmin cannot start another thread"));
         }
     }
 
@@ -259,7 +259,7 @@ public final class Dispatcher {
         try {
             return work.run();
         } catch (IOException e) {
-            throw new CommandFailed(Problem.Code.FAILED, describe(e));
+            throw new CommandFailed(Code.FAILED, describe(e));
         } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError bug) {
             throw CommandGuard.failure(call.operation().name(), bug);
         }

@@ -12,7 +12,7 @@ import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Done;
 import safekit.api.Operation;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.Result;
 import safekit.api.catalog.Catalog;
 import safekit.core.base.Check;
@@ -132,6 +132,6 @@ public final class Handlers {
     }
 
     static CommandFailed unavailable(String name) {
-        return new CommandFailed(Problem.Code.UNSUPPORTED, Refusal.UNKNOWN_OPERATION.of(name));
+        return new CommandFailed(Code.UNSUPPORTED, Refusal.UNKNOWN_OPERATION.of(name));
     }
 }

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.core.config.cluster.ClusterChange;
 import safekit.core.config.cluster.ClusterConfig;
 import safekit.core.config.module.MirrorPair;
@@ -215,7 +215,7 @@ public final class MirrorPairs {
         List<String> nodes = applied.config().nodes();
         if (!nodes.contains(peer) || peer.equals(own)) {
             throw new CommandFailed(
-                    Problem.Code.INVALID_ARGUMENT,
+                    Code.INVALID_ARGUMENT,
                     "'%s' is no other node of the cluster, which has %s"
                             .formatted(peer, String.join(", ", nodes)));
         }
@@ -223,7 +223,7 @@ public final class MirrorPairs {
         String before = kept.nodes().contains(own) ? other(kept, own) : peer;
         if (!before.equals(peer) && elsewhere(module.name(), applied).containsKey(before)) {
             throw new CommandFailed(
-                            Problem.Code.CONFLICT,
+                            Code.CONFLICT,
                             "%s is still configured on %s".formatted(module.name(), before))
                     .advise("run %s there first", "safekit deconfig -m " + module.name());
         }

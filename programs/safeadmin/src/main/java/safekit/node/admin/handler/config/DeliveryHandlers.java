@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.DeliveryOperations;
 import safekit.api.catalog.ModuleOperations;
 import safekit.api.config.DeliveryBegun;
@@ -58,7 +58,7 @@ public record DeliveryHandlers(DaemonContext context, DeliveryReceiver receiver)
     private ExportedModule export(Call call) throws IOException, CommandFailed {
         String module = call.get(ModuleOperations.EXPORTED);
         if (!call.has(Common.NODES)) {
-            throw new CommandFailed(Problem.Code.INVALID_ARGUMENT, "-E needs a list of nodes")
+            throw new CommandFailed(Code.INVALID_ARGUMENT, "-E needs a list of nodes")
                     .advise(
                             "name them with -H, as in %s",
                             "safekit -H \"*\" -E " + Modules.valid(module));
@@ -99,7 +99,7 @@ public record DeliveryHandlers(DaemonContext context, DeliveryReceiver receiver)
         ConfigVersions.Stored stored = receiver.versions().stored(Modules.valid(call.module()));
         if (stored == null) {
             throw new CommandFailed(
-                    Problem.Code.NOT_FOUND,
+                    Code.NOT_FOUND,
                     "this node has no configuration of %s for others".formatted(call.module()));
         }
         Delivery.Content content = stored.content();

@@ -13,7 +13,7 @@ import java.nio.file.attribute.UserPrincipal;
 import java.util.function.Consumer;
 import safekit.api.Caller;
 import safekit.api.CommandFailed;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.DraftOperations;
 import safekit.api.catalog.ModuleFileOperations;
 import safekit.api.config.ArchivePiece;
@@ -52,7 +52,7 @@ public record FileHandlers(
     private FileInfo write(Call call) throws IOException, CommandFailed {
         if (call.has(SOURCE) == call.has(CONTENT)) {
             throw new CommandFailed(
-                            Problem.Code.INVALID_ARGUMENT,
+                            Code.INVALID_ARGUMENT,
                             "module file write needs exactly one source for the new content")
                     .advise("name a file with --from");
         }

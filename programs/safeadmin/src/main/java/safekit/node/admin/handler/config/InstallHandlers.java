@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.ModuleOperations;
 import safekit.api.config.InstalledModule;
 import safekit.api.config.ModuleIdList;
@@ -50,17 +50,16 @@ public record InstallHandlers(
     private InstalledModule install(Call call) throws IOException, CommandFailed {
         Integer id = call.find(ModuleOperations.NEW_ID);
         if (id != null && id == 0) {
-            throw new CommandFailed(Problem.Code.INVALID_ARGUMENT, "a module id is at least 1");
+            throw new CommandFailed(Code.INVALID_ARGUMENT, "a module id is at least 1");
         }
         if (Stream.of(ARCHIVE, TEMPLATE, UPLOAD).filter(call::has).count() > 1) {
             throw new CommandFailed(
-                    Problem.Code.INVALID_ARGUMENT,
+                    Code.INVALID_ARGUMENT,
                     "module install takes only one of file, template and content");
         }
         if (call.text(TEMPLATE).startsWith("/")) {
             throw new CommandFailed(
-                            Problem.Code.INVALID_ARGUMENT,
-                            "a template has a name, not an absolute path")
+                            Code.INVALID_ARGUMENT, "a template has a name, not an absolute path")
                     .advise("%s lists the names", "safekit module templates");
         }
         deliveries.beforeLocalChange(call.module());
@@ -106,7 +105,7 @@ public record InstallHandlers(
         }
         if (id < 1 || id > Installation.LARGEST_ID) {
             throw new CommandFailed(
-                    Problem.Code.INVALID_ARGUMENT,
+                    Code.INVALID_ARGUMENT,
                     "a module id is between 1 and " + Installation.LARGEST_ID);
         }
         Cluster applied = context.cluster().current();

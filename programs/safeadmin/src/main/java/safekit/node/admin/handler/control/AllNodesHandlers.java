@@ -13,6 +13,7 @@ import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Operation;
 import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.MonitoringOperations;
 import safekit.api.control.ControlPlan;
@@ -106,7 +107,7 @@ public record AllNodesHandlers(DaemonContext context) {
         }
         if (mode == null) {
             throw new CommandFailed(
-                            Problem.Code.NOT_FOUND,
+                            Code.NOT_FOUND,
                             "the module %s is not configured on any reachable node"
                                     .formatted(module))
                     .advise("%s lists the modules", "safekit cluster state");
@@ -136,7 +137,7 @@ public record AllNodesHandlers(DaemonContext context) {
                 Problem problem =
                         e instanceof CommandFailed refused
                                 ? refused.problem()
-                                : Problem.of(Problem.Code.FAILED, String.valueOf(e.getMessage()));
+                                : Problem.of(Code.FAILED, String.valueOf(e.getMessage()));
                 if (problem.message().startsWith(ALREADY_STARTED)) {
                     return;
                 }
@@ -148,7 +149,7 @@ public record AllNodesHandlers(DaemonContext context) {
                                         problem.cause(),
                                         problem.advice(),
                                         problem.nextSteps()));
-                if (plan.strict() || problem.code() == Problem.Code.CANCELLED) {
+                if (plan.strict() || problem.code() == Code.CANCELLED) {
                     throw failure;
                 }
                 call.warn(failure.sentence());
@@ -199,7 +200,7 @@ public record AllNodesHandlers(DaemonContext context) {
             left.addAll(plan.unreachable());
             if (!left.isEmpty()) {
                 throw new CommandFailed(
-                                failed.isEmpty() ? Problem.Code.UNREACHABLE : Problem.Code.FAILED,
+                                failed.isEmpty() ? Code.UNREACHABLE : Code.FAILED,
                                 "could not %s %s on %s"
                                         .formatted(command, call.module(), String.join(", ", left)))
                         .advise(
@@ -210,7 +211,7 @@ public record AllNodesHandlers(DaemonContext context) {
     }
 
     private static CommandFailed cancelled() {
-        return new CommandFailed(Problem.Code.CANCELLED, "the job was cancelled");
+        return new CommandFailed(Code.CANCELLED, "the job was cancelled");
     }
 
     /** Passes reports on, and gives up only when the job is cancelled. */

@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.util.List;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.CleanupOperations;
 import safekit.node.admin.context.DaemonContext;
 import safekit.node.admin.operation.Call;
@@ -41,7 +41,7 @@ public record CleanHandlers(DaemonContext context) {
         if (target.equals("process")) {
             if (only == null) {
                 throw new CommandFailed(
-                                Problem.Code.INVALID_ARGUMENT,
+                                Code.INVALID_ARGUMENT,
                                 "clean process needs -m AM, because it kills that module")
                         .advise("%s stops all modules cleanly", "safekit shutdown");
             }
@@ -69,7 +69,7 @@ public record CleanHandlers(DaemonContext context) {
             context.stops().awaitEnd(name, "clean", call);
             if (context.supervisor().running().contains(name)) {
                 throw new CommandFailed(
-                                Problem.Code.CONFLICT,
+                                Code.CONFLICT,
                                 "the module %s is running and needs its resources".formatted(name))
                         .advise(
                                 "stop it first with %s, or delete only its log with %s",

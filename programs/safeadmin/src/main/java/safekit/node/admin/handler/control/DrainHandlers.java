@@ -7,7 +7,7 @@ import java.util.List;
 import safekit.api.CommandFailed;
 import safekit.api.Done;
 import safekit.api.Operation;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.MaintenanceOperations;
 import safekit.core.base.DisplayState;
@@ -52,7 +52,7 @@ public record DrainHandlers(DaemonContext context, MaintenanceKeeper keeper) {
             int seconds = Math.toIntExact(MOVE_TIMEOUT.toSeconds());
             if (!context.states()
                     .await(name, state -> state.state() == ModuleState.STOP, seconds, call)) {
-                throw new CommandFailed(Problem.Code.TIMEOUT, name + " has not stopped yet")
+                throw new CommandFailed(Code.TIMEOUT, name + " has not stopped yet")
                         .advise("The reason: %s", "safekit log -m " + name);
             }
             call.step(name + ": stopped on this node.");
@@ -83,7 +83,7 @@ public record DrainHandlers(DaemonContext context, MaintenanceKeeper keeper) {
         while (!plan.refusals().isEmpty()) {
             if (!Poll.again(deadline, POLL)) {
                 throw new CommandFailed(
-                                Problem.Code.CONFLICT,
+                                Code.CONFLICT,
                                 "this node cannot be drained. "
                                         + String.join("; ", plan.refusals()))
                         .advise("For the next step: %s", "safekit status");
@@ -145,7 +145,7 @@ public record DrainHandlers(DaemonContext context, MaintenanceKeeper keeper) {
             here = context.states().of(module);
         }
         throw new CommandFailed(
-                        Problem.Code.FAILED,
+                        Code.FAILED,
                         "the switchover of %s did not complete (%s here)".formatted(module, here))
                 .advise("The reason: %s", "safekit why -m " + module);
     }

@@ -9,7 +9,7 @@ import java.util.Map;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
 import safekit.api.Operation;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.catalog.MaintenanceOperations;
 import safekit.api.catalog.ModuleOperations;
@@ -56,7 +56,7 @@ public record MaintenanceHandlers(
     /** The launcher runs a well-formed {@code maintenance run} itself, without safeadmin. */
     private static void refuseRun() throws CommandFailed {
         throw new CommandFailed(
-                        Problem.Code.INVALID_ARGUMENT,
+                        Code.INVALID_ARGUMENT,
                         "maintenance run works on this node only, and needs -- before the command")
                 .advise("%s", "safekit maintenance run -m AM -- COMMAND");
     }
@@ -96,7 +96,7 @@ public record MaintenanceHandlers(
         }
         if (!behind.isEmpty()) {
             throw new CommandFailed(
-                            Problem.Code.TIMEOUT,
+                            Code.TIMEOUT,
                             "it is set on this node, but %s did not confirm it"
                                     .formatted(String.join(", ", behind)))
                     .advise(
@@ -140,7 +140,7 @@ public record MaintenanceHandlers(
             } catch (CommandFailed e) {
                 failures.add(e);
             } catch (IOException e) {
-                failures.add(new CommandFailed(Problem.Code.FAILED, name + ": " + e.getMessage()));
+                failures.add(new CommandFailed(Code.FAILED, name + ": " + e.getMessage()));
             }
         }
         if (!failures.isEmpty()) {
@@ -154,7 +154,7 @@ public record MaintenanceHandlers(
         int pid = call.get(MaintenanceOperations.OWNER);
         ProcessIdentity owner = ProcessIdentity.of(pid);
         if (owner == null) {
-            throw new CommandFailed(Problem.Code.NOT_FOUND, "there is no process " + pid);
+            throw new CommandFailed(Code.NOT_FOUND, "there is no process " + pid);
         }
         return owner;
     }
@@ -189,7 +189,7 @@ public record MaintenanceHandlers(
         }
         if (!where.isEmpty()) {
             throw new CommandFailed(
-                    Problem.Code.BUSY,
+                    Code.BUSY,
                     "%s is refused while safekit maintenance run is running for %s on %s"
                             .formatted(call.operation().name(), name, where));
         }
@@ -199,7 +199,7 @@ public record MaintenanceHandlers(
     private void refuseChecker(Call call) throws CommandFailed {
         if (call.isAutomatic() && keeper.refusesChecker(call.module())) {
             throw new CommandFailed(
-                            Problem.Code.CONFLICT,
+                            Code.CONFLICT,
                             "%s is in maintenance, so %s with -i is refused"
                                     .formatted(call.module(), call.operation().name()))
                     .advise("To end it: %s", "safekit maintenance off -m " + call.module());

@@ -2,7 +2,7 @@ package safekit.node.admin.handler.control;
 
 import java.io.IOException;
 import safekit.api.CommandFailed;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.core.config.module.ModuleConfig;
 import safekit.core.config.module.service.Mode;
 import safekit.core.ha.mirror.Command;
@@ -31,8 +31,7 @@ record ModuleCommands(DaemonContext context) {
     void requireMirror(String module, String command) throws IOException, CommandFailed {
         ModuleConfig config = context.modules().active(module);
         if (config != null && config.mode() != Mode.MIRROR) {
-            throw new CommandFailed(
-                    Problem.Code.UNSUPPORTED, command + " is for mirror modules only");
+            throw new CommandFailed(Code.UNSUPPORTED, command + " is for mirror modules only");
         }
     }
 }

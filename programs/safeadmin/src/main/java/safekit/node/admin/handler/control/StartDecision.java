@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
 import safekit.core.diagnostics.why.StartLog;
@@ -134,7 +134,7 @@ record StartDecision(DaemonContext context, String module, long mark, Call call)
         StartLog log = startLog();
         String why = log.refusal();
         if (why != null) {
-            var refusal = new CommandFailed(Problem.Code.CONFLICT, why);
+            var refusal = new CommandFailed(Code.CONFLICT, why);
             throw log.lacksPrimary() ? withStartOfPeer(refusal) : refusal;
         }
         if (!runs) {
@@ -158,7 +158,7 @@ record StartDecision(DaemonContext context, String module, long mark, Call call)
         String lastWords = log.lastWords();
         return lastWords == null
                 ? new Endings(context.records()).failure(module, what)
-                : new CommandFailed(Problem.Code.FAILED, "the module %s %s".formatted(module, what))
+                : new CommandFailed(Code.FAILED, "the module %s %s".formatted(module, what))
                         .because(lastWords)
                         .advise("\nsafeadmin tries again until %s", "safekit stop -m " + module);
     }

@@ -3,7 +3,7 @@ package safekit.node.admin.handler.control;
 import java.io.IOException;
 import java.time.ZoneId;
 import safekit.api.CommandFailed;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.ControlOperations;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
@@ -48,8 +48,7 @@ public record StartHandlers(DaemonContext context) {
         String date = call.get(ControlOperations.SINCE);
         long since = DateArgument.parse(date, ZoneId.systemDefault());
         if (since <= 0) {
-            throw new CommandFailed(
-                    Problem.Code.INVALID_ARGUMENT, "'%s' is before 1970".formatted(date));
+            throw new CommandFailed(Code.INVALID_ARGUMENT, "'%s' is before 1970".formatted(date));
         }
         start(new Start(Command.second, false, false, since), call);
     }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Predicate;
 import safekit.api.CommandFailed;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.core.base.DisplayState;
 import safekit.core.base.ModuleState;
 import safekit.core.base.Substate;
@@ -92,8 +92,7 @@ final class Transition {
             Poll.pause(Duration.ofNanos(pause));
             pause = Math.min(2 * pause, LONGEST_PAUSE.toNanos());
         }
-        throw new CommandFailed(
-                        Problem.Code.CANCELLED, "the job no longer follows the module " + module)
+        throw new CommandFailed(Code.CANCELLED, "the job no longer follows the module " + module)
                 .because(call.isCancelled() ? "it was cancelled" : "safeadmin is stopping");
     }
 
@@ -110,8 +109,7 @@ final class Transition {
         String report = context.settings().sight().conditions().getOrDefault(module, "");
         Condition condition = Condition.parse(report.lines().findFirst().orElse(""));
         String rule = condition == null ? "" : condition.rule();
-        return new CommandFailed(
-                        Problem.Code.TIMEOUT, "the module %s is still %s".formatted(module, state))
+        return new CommandFailed(Code.TIMEOUT, "the module %s is still %s".formatted(module, state))
                 .because(rule.isEmpty() ? "" : "it is held by the failover rule " + rule)
                 .advise("%s shows what led to that", "safekit why -m " + module);
     }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.ControlOperations;
 import safekit.api.control.ReachedState;
 import safekit.core.base.DisplayState;
@@ -54,8 +54,7 @@ public record WaitHandlers(DaemonContext context) {
                     if (!now.equals(BLOCKED)) {
                         blocked[0] = Deadline.after(limit);
                     } else if (blocked[0].hasPassed()) {
-                        throw new CommandFailed(
-                                        Problem.Code.TIMEOUT, "the module %s waits".formatted(name))
+                        throw new CommandFailed(Code.TIMEOUT, "the module %s waits".formatted(name))
                                 .advise("%s tells for what", "safekit why -m " + name);
                     }
                     return now.isReady();
@@ -91,7 +90,7 @@ public record WaitHandlers(DaemonContext context) {
         boolean mirror = mode == Mode.MIRROR;
         if (state != ModuleState.STOP && mirror == (state == ModuleState.UP)) {
             throw new CommandFailed(
-                    Problem.Code.INVALID_ARGUMENT,
+                    Code.INVALID_ARGUMENT,
                     "'%s' is no state of a %s module, expected: %s"
                             .formatted(
                                     state,
@@ -117,12 +116,12 @@ public record WaitHandlers(DaemonContext context) {
             }
             if (seconds > 0 && deadline.hasPassed()) {
                 throw new CommandFailed(
-                        Problem.Code.TIMEOUT,
+                        Code.TIMEOUT,
                         "the module %s is still %s after %d s".formatted(name, now, seconds));
             }
             resync.update(now);
             Poll.pause(POLL);
         }
-        throw new CommandFailed(Problem.Code.CANCELLED, "the wait was cancelled");
+        throw new CommandFailed(Code.CANCELLED, "the wait was cancelled");
     }
 }

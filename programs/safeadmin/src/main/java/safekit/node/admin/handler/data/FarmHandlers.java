@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.FarmOperations;
 import safekit.api.data.FarmShares;
 import safekit.core.config.module.ModuleConfig;
@@ -64,7 +64,7 @@ public record FarmHandlers(DaemonContext context) {
     private String requireFarm(String module) throws IOException, CommandFailed {
         String name = context.modules().requiredActive(module).name();
         if (!isFarm(name)) {
-            throw new CommandFailed(Problem.Code.UNSUPPORTED, "the module " + name + " is no farm")
+            throw new CommandFailed(Code.UNSUPPORTED, "the module " + name + " is no farm")
                     .because("its traffic is not shared");
         }
         return name;

@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import safekit.api.CommandFailed;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.Role;
 import safekit.core.config.module.KnownResources;
 import safekit.core.config.module.ModuleConfig;
@@ -59,7 +59,7 @@ final class AssignmentRules {
         requireNotOwn(resource, parts[0]);
         if (isBuiltInChecker(parts[0]) && !role.includes(Role.ADMIN)) {
             throw new CommandFailed(
-                    Problem.Code.FORBIDDEN,
+                    Code.FORBIDDEN,
                     "overriding the result of the checker %s needs the role Admin"
                             .formatted(resource));
         }
@@ -116,6 +116,6 @@ final class AssignmentRules {
     }
 
     private static CommandFailed invalid(String message) {
-        return new CommandFailed(Problem.Code.INVALID_ARGUMENT, message);
+        return new CommandFailed(Code.INVALID_ARGUMENT, message);
     }
 }

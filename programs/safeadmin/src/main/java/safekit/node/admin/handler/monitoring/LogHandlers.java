@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import safekit.api.CommandFailed;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.MonitoringOperations;
 import safekit.api.monitoring.CommandHistory;
 import safekit.api.monitoring.LogExcerpt;
@@ -112,7 +112,7 @@ public record LogHandlers(DaemonContext context) {
         if (id != null) {
             if (at != null) {
                 throw new CommandFailed(
-                        Problem.Code.INVALID_ARGUMENT,
+                        Code.INVALID_ARGUMENT,
                         "why takes a time or the id of a log line, not both");
             }
             return explain(name, transitionAt(module, id));
@@ -126,7 +126,7 @@ public record LogHandlers(DaemonContext context) {
         if (found.state() == 0) {
             ModuleLog.requireReadable(module.log());
             throw new CommandFailed(
-                    Problem.Code.NOT_FOUND,
+                    Code.NOT_FOUND,
                     "the log of the module %s tells no state%s"
                             .formatted(name, at == null ? "" : " until " + at));
         }
@@ -145,7 +145,7 @@ public record LogHandlers(DaemonContext context) {
         }
         if (found.state() == 0) {
             throw new CommandFailed(
-                            Problem.Code.NOT_FOUND,
+                            Code.NOT_FOUND,
                             "the log of the module %s has no state at the line %d"
                                     .formatted(module.name(), id))
                     .advise("%s lists the lines", "safekit history log -m " + module.name());

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.ProcessOperations;
 import safekit.api.monitoring.ProcessList;
 import safekit.linux.process.ProcessEntry;
@@ -60,7 +60,7 @@ public record ProcessHandlers(Home home) {
     private static ProcessList killTree(Call call) throws IOException, CommandFailed {
         if (call.get(ProcessOperations.ROOT_NAME).equals(ALL)
                 && call.text(ProcessOperations.EXPRESSION).isEmpty()) {
-            throw new CommandFailed(Problem.Code.INVALID_ARGUMENT, "all processes are never ended")
+            throw new CommandFailed(Code.INVALID_ARGUMENT, "all processes are never ended")
                     .advise("give an expression");
         }
         ProcessTable table = ProcessTable.read();
@@ -106,7 +106,7 @@ public record ProcessHandlers(Home home) {
             return new ArrayList<>(filter.in(table));
         } catch (BadExpression bad) {
             throw new CommandFailed(
-                            Problem.Code.INVALID_ARGUMENT,
+                            Code.INVALID_ARGUMENT,
                             "'%s' is no POSIX extended regular expression".formatted(expression))
                     .because(bad.text());
         }

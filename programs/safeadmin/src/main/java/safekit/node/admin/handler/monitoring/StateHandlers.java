@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.MonitoringOperations;
 import safekit.api.monitoring.ResourceValue;
 import safekit.api.monitoring.StateReport;
@@ -64,14 +64,13 @@ public record StateHandlers(DaemonContext context, SharedStates sharedStates) {
     private StateReport stateWord(Call call) throws CommandFailed {
         try {
             if (!call.has(Common.MODULE)) {
-                throw new CommandFailed(
-                        Problem.Code.INVALID_ARGUMENT, "state -lq needs the option -m AM");
+                throw new CommandFailed(Code.INVALID_ARGUMENT, "state -lq needs the option -m AM");
             }
             return stateOf(call, StateReport.View.WORD);
         } catch (CommandFailed failed) {
             throw failed.withExitCode(ModuleState.NO_STATE);
         } catch (IOException e) {
-            throw new CommandFailed(Problem.Code.FAILED, String.valueOf(e.getMessage()))
+            throw new CommandFailed(Code.FAILED, String.valueOf(e.getMessage()))
                     .withExitCode(ModuleState.NO_STATE);
         }
     }
@@ -125,7 +124,7 @@ public record StateHandlers(DaemonContext context, SharedStates sharedStates) {
         if (context.runs(name)) {
             ModuleReply reply = context.calls().call(name, "get", resource);
             if (Refusal.UNKNOWN_RESOURCE.isIn(reply.errors())) {
-                throw new CommandFailed(Problem.Code.NOT_FOUND, "no resource " + resource);
+                throw new CommandFailed(Code.NOT_FOUND, "no resource " + resource);
             }
             return new ResourceValue(
                     name, resource, reply.accepted(call).replaceFirst("\n\\z", ""));
@@ -136,7 +135,7 @@ public record StateHandlers(DaemonContext context, SharedStates sharedStates) {
             }
         }
         throw new CommandFailed(
-                        Problem.Code.NOT_FOUND,
+                        Code.NOT_FOUND,
                         "the module %s has no resource %s".formatted(name, resource))
                 .advise("%s lists them", "safekit state -v -m " + name);
     }
@@ -155,7 +154,7 @@ public record StateHandlers(DaemonContext context, SharedStates sharedStates) {
         } else if (ResourceLimit.admits(assigned(name), resource)) {
             context.records().setResource(name, resource, value, call.author());
         } else {
-            throw new CommandFailed(Problem.Code.CONFLICT, ResourceLimit.refusal(name));
+            throw new CommandFailed(Code.CONFLICT, ResourceLimit.refusal(name));
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.MonitoringOperations;
 import safekit.api.catalog.UpgradeOperations;
 import safekit.api.monitoring.UpgradeStatus;
@@ -75,7 +75,7 @@ public record UpgradeHandlers(DaemonContext context) {
         String now = NodeReport.states(report().modules());
         if (!now.equals(call.text(UpgradeOperations.STATES))) {
             throw new CommandFailed(
-                            Problem.Code.OUTDATED,
+                            Code.OUTDATED,
                             "safeadmin does not restart, because modules have changed meanwhile")
                     .because("now " + now);
         }
@@ -84,7 +84,7 @@ public record UpgradeHandlers(DaemonContext context) {
                     CommandText.startSafeadmin(
                             context.home().safe().toString(), path -> Files.exists(Path.of(path)));
             throw new CommandFailed(
-                            Problem.Code.UNSUPPORTED,
+                            Code.UNSUPPORTED,
                             "systemd did not start this safeadmin, so a person restarts it")
                     .advise(
                             "On that node: %s",
@@ -94,7 +94,7 @@ public record UpgradeHandlers(DaemonContext context) {
         Program restart = Program.of("systemctl", "--no-block", "restart", "safeadmin.service");
         Program.Result result = restart.mergeErrors().run(Deadline.UNLIMITED);
         if (!result.succeeded()) {
-            throw new CommandFailed(Problem.Code.FAILED, "systemctl restart safeadmin")
+            throw new CommandFailed(Code.FAILED, "systemctl restart safeadmin")
                     .because(result.output().strip());
         }
     }

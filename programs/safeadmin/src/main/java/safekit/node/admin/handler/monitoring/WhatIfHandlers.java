@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import safekit.api.CommandFailed;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.MonitoringOperations;
 import safekit.api.monitoring.Explanation;
 import safekit.core.base.DisplayState;
@@ -44,16 +44,14 @@ public record WhatIfHandlers(DaemonContext context) {
         ModuleConfig config = context.modules().active(home.name());
         if (config == null) {
             throw new CommandFailed(
-                    Problem.Code.CONFLICT,
-                    "the module %s is not configured".formatted(home.name()));
+                    Code.CONFLICT, "the module %s is not configured".formatted(home.name()));
         }
         Map<ResourcePattern, String> assumed =
                 assignments(call.find(MonitoringOperations.ASSUMED), false);
         Map<ResourcePattern, String> remote =
                 assignments(call.find(MonitoringOperations.ASSUMED_REMOTE), true);
         if (!remote.isEmpty() && config.mode() != Mode.MIRROR) {
-            throw new CommandFailed(
-                    Problem.Code.UNSUPPORTED, "--remote is for mirror modules only");
+            throw new CommandFailed(Code.UNSUPPORTED, "--remote is for mirror modules only");
         }
         assumed.putAll(remote);
         Map<String, String> known = new TreeMap<>();
@@ -120,7 +118,7 @@ public record WhatIfHandlers(DaemonContext context) {
                     sign < 0 ? null : ResourcePattern.read(each.substring(0, sign));
             if (pattern == null || pattern.isWildcard() || pattern.remote()) {
                 throw new CommandFailed(
-                        Problem.Code.INVALID_ARGUMENT,
+                        Code.INVALID_ARGUMENT,
                         "'%s' is not an assignment, expected class.id=value, such as tcp.web=down"
                                 .formatted(each));
             }
@@ -138,7 +136,7 @@ public record WhatIfHandlers(DaemonContext context) {
         DurationUnit.Amount amount = DurationUnit.SECOND.parse(text);
         if (amount == null) {
             throw new CommandFailed(
-                    Problem.Code.INVALID_ARGUMENT,
+                    Code.INVALID_ARGUMENT,
                     "'%s' is no duration, expected one such as 20s".formatted(text));
         }
         return amount.duration();

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import safekit.api.CommandFailed;
 import safekit.api.Common;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.Progress;
 import safekit.api.catalog.ReplicationOperations;
 import safekit.api.replication.ResyncEstimate;
@@ -35,7 +35,7 @@ public record ComparisonHandlers(DaemonContext context) {
     private ResyncEstimate estimate(Call call) throws IOException, CommandFailed {
         List<String> lines = ask("RFSDIFF", call);
         if (!lines.isEmpty() && lines.getLast().startsWith(ERROR)) {
-            throw new CommandFailed(Problem.Code.FAILED, lines.getLast().substring(ERROR.length()));
+            throw new CommandFailed(Code.FAILED, lines.getLast().substring(ERROR.length()));
         }
         return ResyncEstimate.parse(lines);
     }
@@ -67,7 +67,7 @@ public record ComparisonHandlers(DaemonContext context) {
                 Poll.pause(POLL);
             }
         }
-        throw new CommandFailed(Problem.Code.CANCELLED, "the wait was cancelled");
+        throw new CommandFailed(Code.CANCELLED, "the wait was cancelled");
     }
 
     /** A module process of an earlier version refuses this question, so there is no progress. */

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import safekit.api.CommandFailed;
-import safekit.api.Problem;
+import safekit.api.Problem.Code;
 import safekit.api.catalog.ReplicationOperations;
 import safekit.api.replication.ResyncPolicy;
 import safekit.core.ha.generation.GenerationRecord;
@@ -102,8 +102,7 @@ public record ResyncHandlers(DaemonContext context) {
         ModuleHome module = replicating(call);
         String uid = call.get(ReplicationOperations.BACKUP_ID);
         if (!SyncPolicy.isUid(uid)) {
-            throw new CommandFailed(
-                            Problem.Code.INVALID_ARGUMENT, "'%s' names no backup".formatted(uid))
+            throw new CommandFailed(Code.INVALID_ARGUMENT, "'%s' names no backup".formatted(uid))
                     .because(
                             "expected 1 to %d letters, digits or signs without blank"
                                     .formatted(SyncPolicy.UID_MAX));
@@ -122,7 +121,7 @@ public record ResyncHandlers(DaemonContext context) {
             throws IOException, CommandFailed {
         if (!known(module).consistent()) {
             throw new CommandFailed(
-                    Problem.Code.CONFLICT,
+                    Code.CONFLICT,
                     "the data is a mixture (stopped during reintegration): no backup can be made");
         }
         for (Path directory : directories(module)) {
@@ -154,7 +153,7 @@ public record ResyncHandlers(DaemonContext context) {
         for (Path directory : directories(module)) {
             if (!again && WriteProtection.raised(directory)) {
                 throw new CommandFailed(
-                                Problem.Code.CONFLICT,
+                                Code.CONFLICT,
                                 directory
                                         + " is protected since it was paired, so no backup can have been restored into it")
                         .advise(
@@ -174,8 +173,7 @@ public record ResyncHandlers(DaemonContext context) {
         ModuleHome module = context.configured(call);
         if (directories(module).isEmpty()) {
             throw new CommandFailed(
-                    Problem.Code.UNSUPPORTED,
-                    "the module " + module.name() + " replicates no directory");
+                    Code.UNSUPPORTED, "the module " + module.name() + " replicates no directory");
         }
         return module;
     }
@@ -234,7 +232,7 @@ public record ResyncHandlers(DaemonContext context) {
     private static GenerationFile generation(ModuleHome module) throws IOException, CommandFailed {
         if (Files.notExists(module.generationSlots())) {
             throw new CommandFailed(
-                            Problem.Code.CONFLICT,
+                            Code.CONFLICT,
                             "the module %s knows nothing of its data".formatted(module.name()))
                     .advise("configure the cluster and the module");
         }
