@@ -1,6 +1,12 @@
 package safekit.linux.concurrent;
 
+import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /** The end of a timeout. Setting the system's clock does not move it. */
 public final class Deadline {
@@ -24,6 +30,17 @@ public final class Deadline {
 
     public boolean hasPassed() {
         return remainingNanos() == 0;
+    }
+
+    /** Waits for a task until this deadline. An interrupt ends the wait, and stays set. */
+    public <T extends @Nullable Object> T await(Future<T> task)
+            throws ExecutionException, TimeoutException, InterruptedIOException {
+        try {
+            return task.get(remainingNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        }
     }
 
     /** Zero when the deadline has passed. */

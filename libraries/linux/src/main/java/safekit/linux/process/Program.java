@@ -29,6 +29,7 @@ public final class Program {
     private final String name;
     private byte[] input = new byte[0];
     private int maxOutputBytes = 16 << 20;
+    private boolean killAtLimit;
     private Duration grace = Duration.ZERO;
 
     /** Is asked regularly while the program runs. False or an exception ends the program. */
@@ -40,14 +41,18 @@ public final class Program {
     /**
      * How a program has ended.
      *
-     * @param killed whether its timeout or its watch ended it; the exit code is -1 then
+     * @param killed whether a limit or its watch ended it; the exit code is -1 then
      */
     public record Result(int code, boolean killed, ProgramOutput stdout, ProgramOutput stderr) {
         public boolean succeeded() {
             return code == 0;
         }
 
-        public String output() {
+        /** Fails if a successful program's output is incomplete, which would be misread. */
+        public String output() throws IOException {
+            if (succeeded() && !stdout.isComplete()) {
+                throw new IOException("a program's output is too long, or has not ended");
+            }
             return stdout.text();
         }
 
@@ -125,6 +130,12 @@ public final class Program {
         return this;
     }
 
+    /** Ends the program as soon as its standard output exceeds this size. */
+    public Program killAfterBytes(int bytes) {
+        killAtLimit = true;
+        return maxOutputBytes(bytes);
+    }
+
     /** The time from SIGTERM to SIGKILL if the program must be ended; none by default. */
     public Program grace(Duration time) {
         grace = time;
@@ -144,14 +155,21 @@ public final class Program {
             throws IOException, E {
         Deadline deadline = Deadline.after(timeout);
         Process process = builder.start();
-        var output = ProgramOutput.read(process.getInputStream(), maxOutputBytes);
-        var errors = ProgramOutput.read(process.getErrorStream(), maxOutputBytes);
+        var output = new ProgramOutput(maxOutputBytes);
+        var errors = new ProgramOutput(maxOutputBytes);
         boolean exited = false;
         try {
+            output.read(process.getInputStream());
+            errors.read(process.getErrorStream());
             Threads.start("program input", () -> feed(process));
             do {
                 exited = Interrupts.orFail(name, () -> process.waitFor(WATCH_INTERVAL));
-            } while (!exited && !deadline.hasPassed() && watch.keepRunning());
+            } while (!exited
+                    && !deadline.hasPassed()
+                    && !(killAtLimit && output.isTruncated())
+                    && watch.keepRunning());
+        } catch (OutOfMemoryError noThread) {
+            throw new IOException(name + " cannot be run: " + noThread.getMessage(), noThread);
         } finally {
             if (!exited) {
                 Termination.withDescendants(process.pid(), grace);

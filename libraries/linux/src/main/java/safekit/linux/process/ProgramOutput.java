@@ -15,23 +15,22 @@ import safekit.linux.concurrent.Threads;
 
 /**
  * One output of a {@link Program}. It is read to its end, so the program never blocks on it, but
- * only its beginning up to a limit and its last 64 KiB are kept.
+ * only its beginning and its end are kept, each up to a limit.
  */
 public final class ProgramOutput {
-    private static final int TAIL_BYTES = 64 << 10;
-
+    private final int limit;
     private final ByteArrayOutputStream head = new ByteArrayOutputStream();
     private final ByteArrayOutputStream tail = new ByteArrayOutputStream();
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile @Nullable IOException failure;
     private long length;
 
-    private ProgramOutput() {}
+    ProgramOutput(int limit) {
+        this.limit = limit;
+    }
 
-    static ProgramOutput read(InputStream stream, int limit) {
-        var output = new ProgramOutput();
-        Threads.start("program output", () -> output.drain(stream, limit));
-        return output;
+    void read(InputStream stream) {
+        Threads.start("program output", () -> drain(stream));
     }
 
     /** The output, up to the limit. */
@@ -45,11 +44,16 @@ public final class ProgramOutput {
     }
 
     /** Whether the output was longer than the limit. */
-    public synchronized boolean isTruncated() {
+    synchronized boolean isTruncated() {
         return length > head.size();
     }
 
-    /** The end of the output, where a program says why it has failed. */
+    /** Whether {@link #text} has all of the output. */
+    boolean isComplete() {
+        return ended.getCount() == 0 && !isTruncated();
+    }
+
+    /** The end of the output up to the limit, where a program says why it has failed. */
     public synchronized String tail() {
         return new String(lastBytes(), UTF_8);
     }
@@ -64,11 +68,11 @@ public final class ProgramOutput {
         }
     }
 
-    private void drain(InputStream stream, int limit) {
+    private void drain(InputStream stream) {
         byte[] buffer = new byte[8192];
         try (stream) {
             for (int count = stream.read(buffer); count >= 0; count = stream.read(buffer)) {
-                append(buffer, count, limit);
+                append(buffer, count);
             }
         } catch (IOException e) {
             failure = e;
@@ -77,11 +81,11 @@ public final class ProgramOutput {
         }
     }
 
-    private synchronized void append(byte[] buffer, int count, int limit) {
+    private synchronized void append(byte[] buffer, int count) {
         length += count;
         head.write(buffer, 0, Math.min(count, limit - head.size()));
         tail.write(buffer, 0, count);
-        if (tail.size() > 2 * TAIL_BYTES) {
+        if (tail.size() > 2L * limit) {
             byte[] kept = lastBytes();
             tail.reset();
             tail.writeBytes(kept);
@@ -90,6 +94,6 @@ public final class ProgramOutput {
 
     private byte[] lastBytes() {
         byte[] all = tail.toByteArray();
-        return Arrays.copyOfRange(all, Math.max(0, all.length - TAIL_BYTES), all.length);
+        return Arrays.copyOfRange(all, Math.max(0, all.length - limit), all.length);
     }
 }

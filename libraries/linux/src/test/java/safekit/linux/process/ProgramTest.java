@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import safekit.linux.concurrent.Deadline;
 
 class ProgramTest {
     private static final Duration LONG = Duration.ofMinutes(2);
@@ -35,11 +36,13 @@ class ProgramTest {
     @Test
     void a_program_may_ignore_its_input_and_flood_its_output() throws IOException {
         Program.Result result =
-                shell("seq 300000").input(new byte[1 << 20]).maxOutputBytes(4).run(LONG);
+                shell("seq 300000").input(new byte[1 << 20]).maxOutputBytes(8).run(LONG);
         assertThat(result.succeeded()).isTrue();
-        assertThat(result.output()).isEqualTo("1\n2\n");
-        assertThat(result.stdout().isTruncated()).isTrue();
-        assertThat(result.stdout().tail()).hasSize(64 << 10).endsWith("\n300000\n");
+        assertThat(result.stdout().text()).isEqualTo("1\n2\n3\n4\n");
+        assertThat(result.stdout().tail()).isEqualTo("\n300000\n");
+        assertThatThrownBy(result::output).hasMessageContaining("too long");
+        assertThat(Program.of("yes").killAfterBytes(2).run(Deadline.UNLIMITED).output())
+                .isEqualTo("y\n");
     }
 
     @Test

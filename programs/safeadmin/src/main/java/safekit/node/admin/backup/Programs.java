@@ -54,8 +54,7 @@ record Programs(Path directory, Map<String, String> environment, Reporter report
             throw new CommandFailed(Code.FAILED, name + " failed with exit code " + result.code())
                     .because(oneLine(errors));
         }
-        return new Output(
-                result.stdout().isTruncated() ? result.stdout().tail() : result.output(), errors);
+        return new Output(result.stdout().tail(), errors);
     }
 
     /** The end of a program's messages, for an error message. */

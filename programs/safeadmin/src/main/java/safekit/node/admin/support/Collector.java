@@ -46,7 +46,7 @@ record Collector(Home home, Path scratch) {
 
     private ModuleHome module(Call call) throws CommandFailed {
         try {
-            return Deadline.after(TO_CHECK).run(() -> new Modules(home).required(call.module()));
+            return TimeLimit.after(TO_CHECK).run(() -> new Modules(home).required(call.module()));
         } catch (CommandFailed failed) {
             if (failed.problem().code() == Problem.Code.TIMEOUT) {
                 throw new CommandFailed(
@@ -78,7 +78,8 @@ record Collector(Home home, Path scratch) {
             call.warn("Warning: the messages are always in English");
         }
         boolean verbose = call.has(MonitoringOperations.ALL_LEVELS);
-        List<LogEntry> entries = Deadline.after(TO_WRITE).run(() -> readLog(module.log(), verbose));
+        List<LogEntry> entries =
+                TimeLimit.after(TO_WRITE).run(() -> readLog(module.log(), verbose));
         ExportedFile.Content lines =
                 out -> {
                     for (LogEntry entry : entries) {
@@ -130,7 +131,7 @@ record Collector(Home home, Path scratch) {
     /** Fails before anything is collected if the file cannot be created or its disk is frozen. */
     private static Path writable(Path target) throws CommandFailed {
         try {
-            return Deadline.after(TO_CHECK)
+            return TimeLimit.after(TO_CHECK)
                     .run(
                             () -> {
                                 ExportedFile.check(target);
@@ -150,7 +151,7 @@ record Collector(Home home, Path scratch) {
         String user = call.caller().user();
         var accounts = target.getFileSystem().getUserPrincipalLookupService();
         try {
-            return Deadline.after(TO_WRITE)
+            return TimeLimit.after(TO_WRITE)
                     .run(
                             () -> {
                                 var owner =

@@ -58,8 +58,8 @@ record DatabaseExports(ModuleHome module, Path scratch, DumpFiles files) {
 
     /** Each file has its own task, so that a slow machine delivers at least the short ones. */
     private void startLog() {
-        Deadline.Pending<Path> copy = files.prepare(() -> DatabaseCopy.of(module.log(), scratch));
-        Deadline.Pending<List<LogEntry>> verbose =
+        TimeLimit.Pending<Path> copy = files.prepare(() -> DatabaseCopy.of(module.log(), scratch));
+        TimeLimit.Pending<List<LogEntry>> verbose =
                 files.prepare(() -> ModuleLog.last(copy.await(), MAX_ROWS, true));
         files.start("why.txt", () -> why(copy.await()));
         files.start(

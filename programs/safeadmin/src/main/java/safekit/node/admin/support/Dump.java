@@ -57,12 +57,12 @@ final class Dump {
     }
 
     static Started start(ModuleHome module, Path scratch) {
-        Deadline deadline = Deadline.after(TO_COLLECT);
+        TimeLimit deadline = TimeLimit.after(TO_COLLECT);
         Configurations configurations;
         String failure = null;
         try {
             configurations =
-                    Deadline.after(TO_READ_CONFIGURATIONS).run(() -> Configurations.read(module));
+                    TimeLimit.after(TO_READ_CONFIGURATIONS).run(() -> Configurations.read(module));
         } catch (CommandFailed failed) {
             failure = failed.sentence();
             configurations =

@@ -25,8 +25,8 @@ final class DumpFiles {
     static final long MAX_TOTAL_BYTES = 48 << 20;
 
     private final Redactor redactor;
-    private final Deadline deadline;
-    private final Map<String, Deadline.Pending<?>> tasks = new LinkedHashMap<>();
+    private final TimeLimit deadline;
+    private final Map<String, TimeLimit.Pending<?>> tasks = new LinkedHashMap<>();
     private final SortedMap<String, byte[]> files = new TreeMap<>();
     private final SortedMap<String, String> failures = new TreeMap<>();
     private final SortedMap<String, String> omissions = new TreeMap<>();
@@ -47,7 +47,7 @@ final class DumpFiles {
         }
     }
 
-    DumpFiles(Redactor redactor, Deadline deadline) {
+    DumpFiles(Redactor redactor, TimeLimit deadline) {
         this.redactor = redactor;
         this.deadline = deadline;
     }
@@ -66,12 +66,12 @@ final class DumpFiles {
     }
 
     /** Starts work whose result tasks wait for, with the same deadline. */
-    <T> Deadline.Pending<T> prepare(Callable<T> work) {
+    <T> TimeLimit.Pending<T> prepare(Callable<T> work) {
         return deadline.start(work);
     }
 
     void startFile(String name, Callable<String> text) {
-        Deadline.Pending<String> pending = prepare(text);
+        TimeLimit.Pending<String> pending = prepare(text);
         start(name, () -> add(name, pending.await()));
     }
 
@@ -128,7 +128,7 @@ final class DumpFiles {
 
     /** Waits for the tasks until the deadline. What a task adds later is ignored. */
     Result finish() {
-        Map<String, Deadline.Pending<?>> started;
+        Map<String, TimeLimit.Pending<?>> started;
         synchronized (this) {
             started = new LinkedHashMap<>(tasks);
         }

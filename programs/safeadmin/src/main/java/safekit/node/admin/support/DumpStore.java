@@ -54,7 +54,7 @@ record DumpStore(ModuleHome module) {
     /** Returns the new directory. The oldest dumps are deleted. */
     Path save(SortedMap<String, byte[]> files, Duration timeout) throws CommandFailed {
         try {
-            return Deadline.after(timeout).run(() -> write(files));
+            return TimeLimit.after(timeout).run(() -> write(files));
         } catch (CommandFailed failed) {
             throw new CommandFailed(
                             failed.problem().code(), "the dump cannot be saved in " + directory())

@@ -107,8 +107,8 @@ record Nodes(Home home, String own, @Nullable Cluster cluster) {
 
     /** How far the clock of each other node is ahead, for comparing their logs. */
     String clockOffsets() throws CommandFailed {
-        Deadline deadline = Deadline.after(TO_READ_CLOCK);
-        var offsets = new LinkedHashMap<String, Deadline.Pending<String>>();
+        TimeLimit deadline = TimeLimit.after(TO_READ_CLOCK);
+        var offsets = new LinkedHashMap<String, TimeLimit.Pending<String>>();
         for (String node : select(null)) {
             if (!node.equals(own)) {
                 offsets.put(node, deadline.start(() -> clockOffset(node)));

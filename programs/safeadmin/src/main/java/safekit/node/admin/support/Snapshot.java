@@ -59,15 +59,15 @@ final class Snapshot {
      * @param selection names nodes as {@code -H} does; null for all
      */
     Result collect(@Nullable String selection) throws IOException, CommandFailed {
-        Deadline deadline = Deadline.after(TO_COLLECT);
+        TimeLimit deadline = TimeLimit.after(TO_COLLECT);
         Nodes nodes = nodes();
-        var parts = new LinkedHashMap<String, Deadline.Pending<Result>>();
+        var parts = new LinkedHashMap<String, TimeLimit.Pending<Result>>();
         for (String node : nodes.select(selection)) {
             parts.put(node, deadline.start(() -> withinLimit(part(nodes, node))));
         }
         var archive = new Archive();
         var failures = new LinkedHashMap<String, CommandFailed>();
-        for (Map.Entry<String, Deadline.Pending<Result>> each : parts.entrySet()) {
+        for (Map.Entry<String, TimeLimit.Pending<Result>> each : parts.entrySet()) {
             String node = each.getKey();
             try {
                 Result part = each.getValue().await();
@@ -99,7 +99,7 @@ final class Snapshot {
 
     private Nodes nodes() throws IOException {
         try {
-            return Deadline.after(TO_READ).run(() -> Nodes.load(home));
+            return TimeLimit.after(TO_READ).run(() -> Nodes.load(home));
         } catch (CommandFailed failed) {
             warnings.add("the other nodes are unknown: " + failed.sentence());
             Nodes alone = Nodes.alone(home);
@@ -149,8 +149,8 @@ final class Snapshot {
      */
     static Result ofThisNode(ModuleHome module, Path scratch, boolean keepDump) throws IOException {
         var store = new DumpStore(module);
-        Deadline.Pending<Earlier> reading =
-                Deadline.after(TO_READ).start(() -> Earlier.read(store));
+        TimeLimit.Pending<Earlier> reading =
+                TimeLimit.after(TO_READ).start(() -> Earlier.read(store));
         Dump.Started started = Dump.start(module, scratch);
         Configurations configurations = started.configurations();
         configurations.omitted().forEach(started.files()::omit);

@@ -131,13 +131,14 @@ record SystemReports(ModuleHome module, DumpFiles files) {
         Program program =
                 Program.of(commandLine.split(" ", -1))
                         .mergeErrors()
-                        .maxOutputBytes(DumpFiles.MAX_FILE_BYTES / 2);
+                        .killAfterBytes(DumpFiles.MAX_FILE_BYTES / 2);
         files.start(
                 name,
                 () -> {
                     try {
                         files.add(
-                                name, "$ " + commandLine + "\n" + program.run(UNLIMITED).output());
+                                name,
+                                "$ " + commandLine + "\n" + program.run(UNLIMITED).stdout().text());
                     } catch (IOException e) {
                         files.omit(name, String.valueOf(e.getMessage()));
                     }

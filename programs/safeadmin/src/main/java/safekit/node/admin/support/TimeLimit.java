@@ -12,21 +12,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import safekit.api.CommandFailed;
 import safekit.api.Problem.Code;
+import safekit.linux.concurrent.Deadline;
 import safekit.linux.concurrent.Threads;
 
 /**
  * A time limit for tasks that may hang in the kernel. Each task has a thread, which is abandoned
  * when the time is up.
  */
-record Deadline(Duration limit, safekit.linux.concurrent.Deadline end) {
+record TimeLimit(Duration limit, Deadline end) {
     /** A task that was started. */
     interface Pending<T> {
         /** Any failure of the task, and the end of the time, become a readable problem. */
         T await() throws CommandFailed;
     }
 
-    static Deadline after(Duration limit) {
-        return new Deadline(limit, safekit.linux.concurrent.Deadline.after(limit));
+    static TimeLimit after(Duration limit) {
+        return new TimeLimit(limit, Deadline.after(limit));
     }
 
     <T> T run(Callable<T> work) throws CommandFailed {
