@@ -168,10 +168,7 @@ final class Barriers {
         slow.execute(
                 () -> {
                     switch (secondary.settled(patienceNanos)) {
-                        case APPLIED ->
-                                sync(
-                                        () -> raise.accept(now -> new Event.DiskSynced(now, token)),
-                                        why -> failed(token, why));
+                        case APPLIED -> syncAndReport(token);
                         case LOST -> failed(token, "what was received could not be applied");
                         case CLOSED -> {}
                     }
@@ -188,9 +185,7 @@ final class Barriers {
         slow.execute(
                 () -> {
                     if (endedUpTo(begun[0])) {
-                        sync(
-                                () -> raise.accept(now -> new Event.DiskSynced(now, token)),
-                                why -> failed(token, why));
+                        syncAndReport(token);
                     } else {
                         failed(token, "a change did not end");
                     }
@@ -209,6 +204,12 @@ final class Barriers {
         } finally {
             sender.lock.unlock();
         }
+    }
+
+    private void syncAndReport(long token) {
+        sync(
+                () -> raise.accept(now -> new Event.DiskSynced(now, token)),
+                why -> failed(token, why));
     }
 
     private void failed(long token, String why) {

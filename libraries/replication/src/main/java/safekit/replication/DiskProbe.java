@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.file.LowerTree;
 import safekit.linux.sys.CallFailed;
 import safekit.linux.sys.Errno;
@@ -46,7 +48,7 @@ public final class DiskProbe implements AutoCloseable {
     DiskProbe(List<LowerTree> trees, Duration interval) {
         this.trees = List.copyOf(trees);
         this.interval = interval;
-        thread = Thread.ofPlatform().daemon().name("disk probe").start(this::run);
+        thread = Threads.start("disk probe", this::run);
     }
 
     /** The test write that has begun and not completed. */
@@ -72,25 +74,21 @@ public final class DiskProbe implements AutoCloseable {
         }
     }
 
-    private void run() {
+    private void run() throws InterruptedException {
         long number = 0;
-        try {
-            do {
-                Failure found = null;
-                for (int i = 0; i < trees.size() && closed.getCount() > 0; i++) {
-                    pending = new Write(++number, i);
-                    int errno = -write(trees.get(i));
-                    if (found == null && (errno == Errno.EIO || errno == Errno.EROFS)) {
-                        found = new Failure(i, CallFailed.text(errno));
-                    }
+        do {
+            Failure found = null;
+            for (int i = 0; i < trees.size() && closed.getCount() > 0; i++) {
+                pending = new Write(++number, i);
+                int errno = -write(trees.get(i));
+                if (found == null && (errno == Errno.EIO || errno == Errno.EROFS)) {
+                    found = new Failure(i, CallFailed.text(errno));
                 }
-                pending = null;
-                failure = found;
-                firstRound.countDown();
-            } while (!closed.await(interval.toNanos(), TimeUnit.NANOSECONDS));
-        } catch (InterruptedException stop) {
-            Thread.currentThread().interrupt();
-        }
+            }
+            pending = null;
+            failure = found;
+            firstRound.countDown();
+        } while (!closed.await(interval.toNanos(), TimeUnit.NANOSECONDS));
     }
 
     /** Returns 0 or the negated errno. */
@@ -109,10 +107,6 @@ public final class DiskProbe implements AutoCloseable {
     @Override
     public void close() {
         closed.countDown();
-        try {
-            boolean _ = thread.join(CLOSE_TIMEOUT);
-        } catch (InterruptedException stop) {
-            Thread.currentThread().interrupt();
-        }
+        Interrupts.run(() -> thread.join(CLOSE_TIMEOUT));
     }
 }

@@ -6,6 +6,7 @@ import safekit.core.protocol.bytes.Refusal;
 import safekit.core.protocol.bytes.Refused;
 import safekit.core.protocol.wire.Signal;
 import safekit.core.replication.Outstanding;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.sys.CallFailed;
 import safekit.replication.primary.Sender;
 import safekit.replication.resync.Owners;
@@ -118,10 +119,7 @@ final class FrameDispatcher implements Connection.User {
                     report.note("the peer ends the stream: " + why + " " + sentence);
             case Signal.Owner owner ->
                     // A directory service may be asked.
-                    Thread.ofPlatform()
-                            .daemon()
-                            .name("replication owners")
-                            .start(() -> Owners.compare(owner, report));
+                    Threads.start("replication owners", () -> Owners.compare(owner, report));
             case Signal.Verify(long number) -> verifications.asked(number);
             case Signal.Verified verified -> verifications.verified(verified);
             case Signal.Checkpoint c -> {}

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.sys.AttributeCalls;
 import safekit.linux.sys.Files;
 import safekit.linux.sys.OpenFlags;
@@ -38,21 +39,17 @@ final class MountCheck implements AutoCloseable {
         this.interval = interval;
         this.patience = patience;
         this.hung = hung;
-        Thread _ = Thread.ofPlatform().daemon().name("checks mounts").start(this::watch);
+        Threads.start("checks mounts", this::watch);
     }
 
-    private void watch() {
-        try {
-            while (!isClosedWithin(interval)) {
-                for (Path mount : mounts) {
-                    if (!answers(mount) && !isClosedWithin(Duration.ZERO)) {
-                        end(mount);
-                        return;
-                    }
+    private void watch() throws InterruptedException {
+        while (!isClosedWithin(interval)) {
+            for (Path mount : mounts) {
+                if (!answers(mount) && !isClosedWithin(Duration.ZERO)) {
+                    end(mount);
+                    return;
                 }
             }
-        } catch (InterruptedException stop) {
-            Thread.currentThread().interrupt();
         }
     }
 
@@ -66,15 +63,13 @@ final class MountCheck implements AutoCloseable {
 
     private boolean answers(Path mount) throws InterruptedException {
         var answered = new CountDownLatch(1);
-        Thread _ =
-                Thread.ofPlatform()
-                        .daemon()
-                        .name("asks " + mount)
-                        .start(
-                                () -> {
-                                    ask(mount);
-                                    answered.countDown();
-                                });
+
+        Threads.start(
+                "asks " + mount,
+                () -> {
+                    ask(mount);
+                    answered.countDown();
+                });
         return answered.await(patience.toMillis(), TimeUnit.MILLISECONDS);
     }
 

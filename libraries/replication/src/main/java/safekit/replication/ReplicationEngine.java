@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +19,7 @@ import safekit.core.ha.mirror.Event;
 import safekit.core.protocol.wire.Signal;
 import safekit.core.replication.Extents;
 import safekit.core.replication.Outstanding;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.fuse.ChangeSink;
 import safekit.replication.log.ExtentFiles;
 import safekit.replication.primary.ChangeLog;
@@ -41,7 +41,6 @@ import safekit.replication.settings.Tuning;
 import safekit.replication.stream.Connection;
 import safekit.replication.stream.Endpoint;
 import safekit.replication.stream.Link;
-import safekit.replication.stream.Refusals;
 import safekit.replication.stream.Traffic;
 import safekit.replication.tree.Causes;
 import safekit.replication.tree.TreeAccess;
@@ -62,14 +61,9 @@ public final class ReplicationEngine implements AutoCloseable {
     private final Report report;
     private final Consumer<Event> events;
     private final LongSupplier clock;
-    private final Refusals refusals = new Refusals();
     private final Traffic traffic = new Traffic();
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().daemon().name("replication ticks").factory());
-    private final ExecutorService slow =
-            Executors.newCachedThreadPool(
-                    Thread.ofPlatform().daemon().name("replication syncs").factory());
+    private final ScheduledExecutorService timer = Threads.scheduler("replication ticks");
+    private final ExecutorService slow = Threads.pool("replication syncs");
     private final Endpoint endpoint;
     private final Sender sender;
     private final Meter meter;
@@ -134,11 +128,11 @@ public final class ReplicationEngine implements AutoCloseable {
         resync = new Resync(sender, tree, log, settings, report, this::raise);
         barriers =
                 new Barriers(sender, primary, secondary, tree, causes, slow, this::raise, settings);
-        endpoint = new Endpoint(settings, timer, refusals, report);
+        endpoint = new Endpoint(settings, timer, traffic, report);
         var arrivals =
                 new FrameDispatcher(
                         this, settings, sender, secondary, resync, barriers, report, verifications);
-        connection = new Connection(settings, endpoint, refusals, traffic, report, arrivals);
+        connection = new Connection(settings, endpoint, traffic, report, arrivals);
         inquiries = new Inquiries(sender, tree, log, resync, verifications, this::verify);
         begin();
     }
@@ -163,7 +157,7 @@ public final class ReplicationEngine implements AutoCloseable {
 
     /** How many messages and connections were refused. */
     public long refused() {
-        return refusals.count();
+        return traffic.refusals();
     }
 
     /** What travelled on the stream since the last call. Only one thread may call it. */

@@ -44,7 +44,7 @@ import safekit.replication.stream.Endpoint;
 import safekit.replication.stream.Handshake;
 import safekit.replication.stream.HandshakeSeals;
 import safekit.replication.stream.Lanes;
-import safekit.replication.stream.Refusals;
+import safekit.replication.stream.Traffic;
 
 /** Who may take the place of the connection that is there: two endpoints on loopback. */
 final class HandshakeTest {
@@ -55,7 +55,7 @@ final class HandshakeTest {
     private final BlockingQueue<Handshake> accepted = new LinkedBlockingQueue<>();
     private final BlockingQueue<Handshake> connected = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> failed = new LinkedBlockingQueue<>();
-    private final Refusals refusals = new Refusals();
+    private final Traffic traffic = new Traffic();
     private final AtomicInteger otherKeys = new AtomicInteger();
     private int connections = 1;
 
@@ -76,7 +76,7 @@ final class HandshakeTest {
             answerer.close();
             caller.close();
         }
-        assertThat(refusals.count()).isZero();
+        assertThat(traffic.refusals()).isZero();
     }
 
     @Test
@@ -126,7 +126,7 @@ final class HandshakeTest {
             answerer.close();
             caller.close();
         }
-        assertThat(refusals.count()).isZero();
+        assertThat(traffic.refusals()).isZero();
     }
 
     private static void write(Handshake to, byte[] bytes) {
@@ -155,10 +155,10 @@ final class HandshakeTest {
             Handshake _ = Handshake.call(second, seals, new Lane(2, 0, 2));
             assertThat(first.read(ByteBuffer.allocate(1))).isEqualTo(-1);
             // Their threads may come in any order: the first is closed for the second, or refused.
-            long before = refusals.count();
+            long before = traffic.refusals();
             Handshake _ = Handshake.call(again, seals, new Lane(2, 0, 2));
             assertThat(again.read(ByteBuffer.allocate(1))).isEqualTo(-1);
-            assertThat(refusals.count()).isEqualTo(before + 1);
+            assertThat(traffic.refusals()).isEqualTo(before + 1);
             Handshake _ = Handshake.call(third, seals, new Lane(2, 1, 2));
             assertThat(accepted.poll(10, SECONDS)).isNotNull();
         }
@@ -195,7 +195,7 @@ final class HandshakeTest {
                     .startsWith("the peer says: the keys of the two nodes differ: ")
                     .contains("safekit module genkey");
             long expected = ++refused;
-            Host.until(() -> refusals.count() == expected);
+            Host.until(() -> traffic.refusals() == expected);
             caller.close();
         }
         assertThat(accepted).isEmpty();
@@ -225,7 +225,7 @@ final class HandshakeTest {
     @Test
     void a_recorded_call_is_answered_and_refused() throws Exception {
         for (ClusterKey key : new ClusterKey[] {KEY, null}) {
-            long before = refusals.count();
+            long before = traffic.refusals();
             int port = Loopback.newPort();
             Endpoint answerer = answerer(port, key);
             byte[] recorded = record(port, key);
@@ -236,7 +236,7 @@ final class HandshakeTest {
                 replay.getOutputStream().write(recorded);
                 readToEnd(replay.getInputStream());
             }
-            assertThat(refusals.count()).isEqualTo(before + 1);
+            assertThat(traffic.refusals()).isEqualTo(before + 1);
             assertThat(accepted).isEmpty();
             answerer.close();
         }
@@ -294,7 +294,7 @@ final class HandshakeTest {
 
     private Endpoint endpoint(int node, @Nullable ClusterKey key, int port, int peer)
             throws IOException {
-        return new Endpoint(settings(node, key, port, peer), timer, refusals, new Told());
+        return new Endpoint(settings(node, key, port, peer), timer, traffic, new Told());
     }
 
     private final class Told implements Report {

@@ -147,16 +147,6 @@ public final class ExtentTracker {
         return bounded(facts);
     }
 
-    /** What must be in the current log before the file is cut or extended at this size. */
-    public List<LogRecord> missingTail(FileId file, long size) {
-        var facts = new ArrayList<LogRecord>();
-        var tail = new LogRecord.Tail(file, size / extentSize);
-        if (!covers(tail)) {
-            facts.add(tail);
-        }
-        return bounded(facts);
-    }
-
     /**
      * Those of the facts that the current log lacks. When the log is full, this is one fact:
      * everything may differ.

@@ -22,12 +22,8 @@ public record FileId(long number, int generation) implements Comparable<FileId> 
 
     @Override
     public int compareTo(FileId other) {
-        return compare(number, generation, other.number, other.generation);
-    }
-
-    static int compare(long number, int generation, long otherNumber, int otherGeneration) {
-        int order = Long.compareUnsigned(number, otherNumber);
-        return order != 0 ? order : Integer.compareUnsigned(generation, otherGeneration);
+        int order = Long.compareUnsigned(number, other.number);
+        return order != 0 ? order : Integer.compareUnsigned(generation, other.generation);
     }
 
     /** A well mixed hash for tables with open addressing. */

@@ -54,7 +54,7 @@ public final class FineMapFile {
             Fields.file(out, extent.file()).varint(extent.number());
             runs(out, map, extent);
         }
-        file.putInt(checksum(file.array(), file.position()));
+        file.putInt(checksum(file, file.position()));
         byte[] bytes = new byte[file.position()];
         file.get(0, bytes);
         return bytes;
@@ -156,10 +156,6 @@ public final class FineMapFile {
             map.written(file.number(), file.generation(), from, length * FineMap.BLOCK);
             at += length;
         }
-    }
-
-    private static int checksum(byte[] bytes, int length) {
-        return checksum(ByteBuffer.wrap(bytes), length);
     }
 
     private static int checksum(ByteBuffer bytes, int length) {

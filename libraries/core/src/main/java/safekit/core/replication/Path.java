@@ -1,5 +1,6 @@
 package safekit.core.replication;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -22,5 +23,12 @@ public record Path(FileId root, List<Name> names) implements Comparable<Path> {
             order = names.get(i).compareTo(other.names.get(i));
         }
         return order != 0 ? order : Integer.compare(names.size(), other.names.size());
+    }
+
+    /** The path of a name in this directory. */
+    public Path resolve(Name name) {
+        var all = new ArrayList<>(names);
+        all.add(name);
+        return new Path(root, all);
     }
 }

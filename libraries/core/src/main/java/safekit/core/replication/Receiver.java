@@ -17,7 +17,6 @@ public final class Receiver {
     private final List<Epoch> epochs = new ArrayList<>();
     private long received;
     private long applied;
-    private boolean failed;
 
     private static final class Epoch {
         private final long number;
@@ -118,24 +117,9 @@ public final class Receiver {
      * Notes that the change with this number was applied. Changes are applied one after the other.
      */
     public void applied(long sequence) {
-        Check.that(!failed, "nothing is applied after a failure");
         Check.that(sequence == applied + 1, "operations are applied in order");
         Check.that(sequence <= received, "an operation is received before it is applied");
         applied = sequence;
-    }
-
-    /**
-     * Notes that a change could not be applied. None after it is applied either, so the data is
-     * that of an earlier moment of the primary.
-     */
-    public void fail(long sequence) {
-        Check.that(sequence == applied + 1, "operations are applied in order");
-        failed = true;
-    }
-
-    /** Whether a change could not be applied. */
-    public boolean failed() {
-        return failed;
     }
 
     /** The last change that was received. */
@@ -154,7 +138,7 @@ public final class Receiver {
      * @param onReceipt true for {@code async="second"}, false for {@code async="none"}
      */
     public long confirmed(boolean onReceipt) {
-        return onReceipt && !failed ? received : applied;
+        return onReceipt ? received : applied;
     }
 
     /** Whether everything that was received is applied. */

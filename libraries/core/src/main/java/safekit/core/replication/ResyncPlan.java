@@ -7,12 +7,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import safekit.core.base.Check;
 import safekit.core.ha.generation.GenerationComparison;
 
 /**
- * Lists what the sender of a resync must do, in order, and counts its progress. Equal knowledge
- * gives an equal list. Single-threaded.
+ * Lists what the sender of a resync must do, in order. The same logs always give the same list.
  *
  * <p>Names come first, a directory before its content. Then come the data and attributes, file by
  * file; the attributes follow the data, because copying data changes times. The attributes of
@@ -23,12 +21,8 @@ public final class ResyncPlan {
     /** One piece of work. File ids are those of the sender. */
     public sealed interface Work {}
 
-    /**
-     * Walk through all replicated files by name, and compare hashes before data is sent.
-     *
-     * @param after the last path that an earlier walk has finished
-     */
-    public record Everything(Optional<Path> after) implements Work {}
+    /** Walk through all replicated files by name, and compare hashes before data is sent. */
+    public record Everything() implements Work {}
 
     /** Make this name stand for the same on the receiver as here. */
     public record OneName(Entry entry) implements Work {}
@@ -42,37 +36,12 @@ public final class ResyncPlan {
     /** Copy the size, owner, mode, extended attributes and times. */
     public record AttributesOf(FileId file) implements Work {}
 
-    /**
-     * The progress that users see.
-     *
-     * @param work all pieces
-     * @param workDone the finished pieces
-     * @param extents all extents, without ends of files
-     * @param extentsDone the finished extents
-     * @param files the finished files
-     * @param bytes the bytes of data that were sent
-     */
-    public record Progress(
-            int work, int workDone, long extents, long extentsDone, long files, long bytes) {}
-
     private final Extents known;
     private final List<Work> work;
-    private final long extents;
-    private int at;
-    private long partDone;
-    private Optional<Path> walked = Optional.empty();
-    private long extentsDone;
-    private long files;
-    private long bytes;
 
     private ResyncPlan(Extents known, List<Work> work) {
         this.known = known;
         this.work = List.copyOf(work);
-        long sum = 0;
-        for (Work piece : work) {
-            sum += piece instanceof Data data ? data.count() : 0;
-        }
-        extents = sum;
     }
 
     /**
@@ -103,13 +72,7 @@ public final class ResyncPlan {
                 all.addAll(sender.changes);
             }
         }
-        return of(all);
-    }
-
-    private static ResyncPlan of(Extents all) {
-        boolean everything = all.everything();
-        List<Work> work = everything ? List.of(new Everything(Optional.empty())) : list(all);
-        return new ResyncPlan(all, work);
+        return new ResyncPlan(all, all.everything() ? List.of(new Everything()) : list(all));
     }
 
     private static List<Work> list(Extents all) {
@@ -214,77 +177,5 @@ public final class ResyncPlan {
     /** All pieces of work in their order. */
     public List<Work> work() {
         return work;
-    }
-
-    /**
-     * The plan after an interruption: what is left of this plan, and what has changed since it
-     * began. It is right only while everything that the receiver got is still in its memory or on
-     * its disk.
-     */
-    public ResyncPlan rest(Extents since) {
-        var all = new Extents();
-        known.nodes().forEach((file, entry) -> all.add(new LogRecord.Node(file, entry)));
-        all.addAll(since);
-        if (all.everything()) {
-            return of(all);
-        }
-        var walk = new ArrayList<Work>();
-        for (int i = at; i < work.size(); i++) {
-            switch (i == at ? left(work.get(i)) : work.get(i)) {
-                case Everything everything -> walk.add(everything);
-                case OneName(var entry) -> all.add(new LogRecord.NameOf(entry));
-                case Data(var file, long first, long count) ->
-                        all.add(new LogRecord.Data(file, first, count));
-                case Tail(var file, long first) -> all.add(new LogRecord.Tail(file, first));
-                case AttributesOf(var file) -> all.add(new LogRecord.AttributesOf(file));
-            }
-        }
-        walk.addAll(list(all));
-        return new ResyncPlan(all, walk);
-    }
-
-    /** The next piece, without what is done of it already; empty when everything is done. */
-    public Optional<Work> next() {
-        return at == work.size() ? Optional.empty() : Optional.of(left(work.get(at)));
-    }
-
-    private Work left(Work piece) {
-        return switch (piece) {
-            case Data(var file, long first, long count) ->
-                    new Data(file, first + partDone, count - partDone);
-            case Everything(var after) -> new Everything(walked.or(() -> after));
-            default -> piece;
-        };
-    }
-
-    /** Notes that some extents of the next piece of work are done, from its beginning. */
-    public void advanced(long count, long bytesSent) {
-        bytes += bytesSent;
-        boolean data = work.get(at) instanceof Data;
-        extentsDone += data ? count : 0;
-        partDone += data ? count : 0;
-    }
-
-    /** Notes that the walk through all files is done up to this path. */
-    public void walked(Path path, long bytesSent) {
-        bytes += bytesSent;
-        files++;
-        walked = Optional.of(path);
-    }
-
-    /** Notes that the next piece of work is done, and moves on to the one after it. */
-    public void done() {
-        Check.that(at < work.size(), "a piece of the plan is done");
-        Work piece = work.get(at);
-        extentsDone += piece instanceof Data data ? data.count() - partDone : 0;
-        files += piece instanceof AttributesOf ? 1 : 0;
-        at++;
-        partDone = 0;
-        walked = Optional.empty();
-    }
-
-    /** The progress that users see. */
-    public Progress progress() {
-        return new Progress(work.size(), at, extents, extentsDone, files, bytes);
     }
 }

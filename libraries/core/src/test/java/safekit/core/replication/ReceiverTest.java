@@ -84,7 +84,7 @@ class ReceiverTest {
     }
 
     @Test
-    void what_is_applied_is_a_prefix_and_a_failure_ends_it() throws Refused {
+    void what_is_applied_is_a_prefix() throws Refused {
         var receiver = new Receiver(7);
         receiver.checkpoint(7, 1, 0);
         receiver.frame(7, 1);
@@ -95,9 +95,6 @@ class ReceiverTest {
         receiver.applied(1);
         assertThat(receiver.confirmed(true)).isEqualTo(3);
         assertThat(receiver.confirmed(false)).isEqualTo(1);
-        receiver.fail(2);
-        assertThat(receiver.confirmed(true)).isEqualTo(1);
-        assertThatThrownBy(() -> receiver.applied(2)).isInstanceOf(Check.BrokenInvariant.class);
     }
 
     @Test

@@ -3,7 +3,6 @@ package safekit.core.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import safekit.core.ha.generation.GenerationComparison.Copy;
 import safekit.core.protocol.bytes.Seeds;
@@ -111,50 +110,11 @@ class ResyncPlanTest {
 
     @Test
     void everything_wins_over_lists() {
-        List<ResyncPlan.Work> everything = List.of(new ResyncPlan.Everything(Optional.empty()));
+        List<ResyncPlan.Work> everything = List.of(new ResyncPlan.Everything());
         assertThat(ResyncPlan.of(Copy.EVERYTHING, nothing(), nothing()).work())
                 .isEqualTo(everything);
         var overflowed = changes(new LogRecord.Everything(), new LogRecord.Data(FILE, 1, 1));
         assertThat(ResyncPlan.of(Copy.SENDER_CHANGES, overflowed, nothing()).work())
                 .isEqualTo(everything);
-    }
-
-    @Test
-    void what_is_left_after_an_interruption_is_the_rest_and_what_changed_since() {
-        var sender =
-                changes(
-                        new LogRecord.NameOf(new Entry(ROOT, Name.of("n"))),
-                        new LogRecord.Data(FILE, 0, 10));
-        ResyncPlan plan = ResyncPlan.of(Copy.SENDER_CHANGES, sender, nothing());
-        plan.done();
-        plan.advanced(4, 1000);
-        assertThat(plan.progress()).isEqualTo(new ResyncPlan.Progress(4, 1, 10, 4, 0, 1000));
-        ResyncPlan rest = plan.rest(Facts.of(List.of(new LogRecord.Data(FILE, 1, 1))));
-        assertThat(rest.work())
-                .containsExactly(
-                        new ResyncPlan.AttributesOf(ROOT),
-                        new ResyncPlan.Data(FILE, 1, 1),
-                        new ResyncPlan.Data(FILE, 4, 6),
-                        new ResyncPlan.AttributesOf(FILE));
-        while (rest.next().isPresent()) {
-            rest.done();
-        }
-        assertThat(rest.progress()).isEqualTo(new ResyncPlan.Progress(4, 4, 7, 7, 2, 0));
-    }
-
-    @Test
-    void a_walk_through_everything_goes_on_behind_its_last_path() {
-        ResyncPlan plan = ResyncPlan.of(Copy.EVERYTHING, nothing(), nothing());
-        var path = new Path(ROOT, List.of(Name.of("a")));
-        plan.walked(path, 10);
-        assertThat(plan.progress().files()).isEqualTo(1);
-        assertThat(plan.next()).contains(new ResyncPlan.Everything(Optional.of(path)));
-        ResyncPlan rest = plan.rest(Facts.of(List.of(new LogRecord.AttributesOf(FILE))));
-        assertThat(rest.work())
-                .containsExactly(
-                        new ResyncPlan.Everything(Optional.of(path)),
-                        new ResyncPlan.AttributesOf(FILE));
-        assertThat(rest.rest(new Extents()).next())
-                .contains(new ResyncPlan.Everything(Optional.of(path)));
     }
 }

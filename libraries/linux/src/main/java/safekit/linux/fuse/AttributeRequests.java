@@ -15,7 +15,7 @@ import safekit.linux.sys.Scratch;
  * Serves requests that read or change attributes and extended attributes. Results as in {@link
  * Dispatch}.
  */
-final class AttributeRequests {
+record AttributeRequests(MountState served, FileRequests files) {
     private static final int GETATTR_BY_HANDLE = 1;
     private static final int MODE = 1;
     private static final int UID = 2;
@@ -35,14 +35,6 @@ final class AttributeRequests {
     private static final int KILLS_PRIVILEGES = 0x800;
     private static final int SPACE_BYTES = 80;
     private static final byte[] OWN = FuseMount.OWN_ATTRIBUTES.getBytes(StandardCharsets.US_ASCII);
-
-    private final MountState served;
-    private final FileRequests files;
-
-    AttributeRequests(MountState served, FileRequests files) {
-        this.served = served;
-        this.files = files;
-    }
 
     int attributes(Exchange x) {
         int result;

@@ -7,19 +7,13 @@ import safekit.linux.sys.Memory;
 import safekit.linux.sys.OpenFlags;
 
 /** Serves requests that list directories. Results as in {@link Dispatch}. */
-final class DirectoryRequests {
+record DirectoryRequests(MountState served) {
     private static final int CACHE_DIRECTORY = 8;
     private static final int ENTRY_HEADER = 24;
     // An entry grows from at least 24 bytes of the file system to 32, with attributes to 160.
     private static final int GROWTH = 2;
     private static final int GROWTH_WITH_ATTRIBUTES = 7;
     private static final int REFERENCE = OpenFlags.PATH;
-
-    private final MountState served;
-
-    DirectoryRequests(MountState served) {
-        this.served = served;
-    }
 
     int open(Exchange x) {
         InodeId file = served.file(x.request.node());

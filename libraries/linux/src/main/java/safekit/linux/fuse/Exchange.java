@@ -26,19 +26,6 @@ final class Exchange {
     // Pages: the payload of reads and writes is aligned as well as it can be.
     private static final int ALIGNMENT = 4096;
 
-    /**
-     * A reply that sends nothing, for a change that is one of several in a request: only the last
-     * of them answers the kernel.
-     */
-    private static final Reply SILENT =
-            new Reply() {
-                @Override
-                public void send() {}
-
-                @Override
-                public void fail(int errno) {}
-            };
-
     private final MountState served;
     private final Channel channel;
     private final MemorySegment buffers = Arena.ofAuto().allocate(2 * BUFFER_BYTES, ALIGNMENT);
@@ -207,6 +194,6 @@ final class Exchange {
 
     /** Tells the sink the end of a change that is only a part of the request. */
     void commitPart(int result) {
-        int _ = commit(result < 0 ? -result : 0, SILENT);
+        int _ = commit(result < 0 ? -result : 0, Reply.SILENT);
     }
 }

@@ -10,7 +10,7 @@ import safekit.linux.sys.Memory;
 import safekit.linux.sys.OpenFlags;
 
 /** Serves requests on open files, except writes and syncs. Results as in {@link Dispatch}. */
-final class FileRequests {
+record FileRequests(MountState served) {
     /** Tells the kernel to keep cached pages when the file is opened again. */
     static final int KEEP_CACHE = 2;
 
@@ -23,12 +23,6 @@ final class FileRequests {
     private static final int OPEN_KILLS_PRIVILEGES = 1;
     private static final int KEEP_SIZE = 1;
     private static final int SEEK_DATA = 3;
-
-    private final MountState served;
-
-    FileRequests(MountState served) {
-        this.served = served;
-    }
 
     /**
      * The flags with which we open the file below: only whether it is read, written or both.

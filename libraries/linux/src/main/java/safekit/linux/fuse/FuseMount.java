@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.file.LowerTree;
 import safekit.linux.file.SecurityLabel;
 import safekit.linux.mount.Detach;
@@ -123,7 +124,7 @@ public final class FuseMount implements Closeable {
 
     /** Makes the first {@link #mount} of this process faster. Returns at once. */
     public static void warmUp(LowerTree tree, FuseOptions options) {
-        Thread.ofPlatform().daemon().name("fuse warm-up").start(() -> WarmUp.run(tree, options));
+        Threads.start("fuse warm-up", () -> WarmUp.run(tree, options));
     }
 
     /**

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.sys.Errno;
 import safekit.linux.sys.Files;
 import safekit.linux.sys.Memory;
@@ -101,22 +102,20 @@ final class Session {
 
     private void startWorker(
             String name, DeviceChannel channel, Runnable ready, CountDownLatch firstAnswered) {
-        Thread.ofPlatform()
-                .name(name)
-                .daemon()
-                .start(
-                        () -> {
-                            try {
-                                // Only a precaution: without CAP_SYS_RESOURCE the mount works too.
-                                int _ = ResourceLimits.becomeIoFlusher();
-                                var exchange = new Exchange(served, channel);
-                                ready.run();
-                                work(exchange, channel, firstAnswered);
-                            } finally {
-                                firstAnswered.countDown();
-                                running.countDown();
-                            }
-                        });
+        Threads.start(
+                name,
+                () -> {
+                    try {
+                        // Only a precaution: without CAP_SYS_RESOURCE the mount works too.
+                        int _ = ResourceLimits.becomeIoFlusher();
+                        var exchange = new Exchange(served, channel);
+                        ready.run();
+                        work(exchange, channel, firstAnswered);
+                    } finally {
+                        firstAnswered.countDown();
+                        running.countDown();
+                    }
+                });
     }
 
     private void work(Exchange x, DeviceChannel channel, CountDownLatch firstAnswered) {

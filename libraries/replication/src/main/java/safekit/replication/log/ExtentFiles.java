@@ -16,6 +16,7 @@ import safekit.core.replication.ExtentLog;
 import safekit.core.replication.Extents;
 import safekit.core.replication.LogRecord;
 import safekit.linux.file.CopyOnWrite;
+import safekit.linux.file.DurableFile;
 import safekit.linux.file.SpaceReserve;
 
 /**
@@ -177,7 +178,7 @@ public final class ExtentFiles {
     private void publish(Path fresh, int number) throws IOException {
         boolean kept = exists(number) && isWantedAsSpare(file(number)) && link(file(number));
         rename(fresh, file(number));
-        syncDirectory();
+        DurableFile.syncDirectory(directory);
         if (kept) {
             rename(replaced(), freeSpareName());
         }
@@ -304,12 +305,6 @@ public final class ExtentFiles {
 
     private Path file(int number) {
         return directory.resolve("log-" + number);
-    }
-
-    private void syncDirectory() throws IOException {
-        try (var open = FileChannel.open(directory, StandardOpenOption.READ)) {
-            open.force(true);
-        }
     }
 
     private static void rename(Path from, Path to) throws IOException {

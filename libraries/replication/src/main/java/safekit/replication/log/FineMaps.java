@@ -15,6 +15,7 @@ import safekit.core.protocol.bytes.Refused;
 import safekit.core.replication.Extents;
 import safekit.core.replication.FineMap;
 import safekit.core.replication.FineMapFile;
+import safekit.linux.file.DurableFile;
 
 /**
  * Keeps the fine map of a node that serves alone: which blocks of each extent have changed. The map
@@ -108,7 +109,7 @@ public final class FineMaps {
     /** Deletes the file, because changes may come that are not in it. */
     public void discard() throws IOException {
         if (Files.deleteIfExists(file)) {
-            syncDirectory();
+            DurableFile.syncDirectory(directory);
         }
     }
 
@@ -139,12 +140,6 @@ public final class FineMaps {
             out.force(true);
         }
         Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
-        syncDirectory();
-    }
-
-    private void syncDirectory() throws IOException {
-        try (var open = FileChannel.open(directory, StandardOpenOption.READ)) {
-            open.force(true);
-        }
+        DurableFile.syncDirectory(directory);
     }
 }

@@ -70,7 +70,6 @@ public final class ChangeLocks {
     private int active;
     private int namesActive;
     private long begun;
-    private long namesBegun;
 
     /** Whether the kind changes names. */
     public static boolean ofNames(Change.Kind kind) {
@@ -106,7 +105,6 @@ public final class ChangeLocks {
         one.number = ++begun;
         active++;
         namesActive += ofNames(one.kind) ? 1 : 0;
-        namesBegun += ofNames(one.kind) ? 1 : 0;
     }
 
     void end(One one) {
@@ -148,11 +146,6 @@ public final class ChangeLocks {
     /** How many changes have begun. */
     public long begun() {
         return begun;
-    }
-
-    /** How many changes of names have begun. */
-    long namesBegun() {
-        return namesBegun;
     }
 
     /** Whether the first {@code number} changes that began have all ended. */

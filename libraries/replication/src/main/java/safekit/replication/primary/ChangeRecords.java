@@ -13,12 +13,7 @@ import safekit.replication.log.LoggedFiles;
 import safekit.replication.tree.TreeAccess;
 
 /** Finds out what must be in the extent log before a change is made. */
-final class ChangeRecords {
-    private final TreeAccess tree;
-
-    ChangeRecords(TreeAccess tree) {
-        this.tree = tree;
-    }
+record ChangeRecords(TreeAccess tree) {
 
     /**
      * The records that the log lacks for this change. A write to an extent that is in the log needs

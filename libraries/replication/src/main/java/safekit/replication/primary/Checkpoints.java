@@ -54,12 +54,8 @@ public final class Checkpoints {
 
     /** Called when the state machine asks for a checkpoint. */
     public static Wanted wanted(Sender sender, long token) {
-        sender.lock.lock();
-        try {
-            return new Wanted(token, sender.session(), sender.changeLocks.begun());
-        } finally {
-            sender.lock.unlock();
-        }
+        return sender.getWithLock(
+                () -> new Wanted(token, sender.session(), sender.changeLocks.begun()));
     }
 
     /**

@@ -1,5 +1,7 @@
 package safekit.replication.primary;
 
+import static safekit.linux.sys.Errno.EIO;
+
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -16,8 +18,6 @@ import safekit.linux.fuse.Reply;
 public final class OperationsInFlight {
     /** At most so many operations are in flight. */
     static final int CAPACITY = 4096;
-
-    private static final int EIO = 5;
 
     private final Outstanding outstanding = new Outstanding(CAPACITY);
     private final LongSupplier clock;

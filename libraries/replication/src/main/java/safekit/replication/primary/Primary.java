@@ -1,5 +1,8 @@
 package safekit.replication.primary;
 
+import static safekit.linux.sys.Errno.EIO;
+import static safekit.linux.sys.Errno.EROFS;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -24,8 +27,6 @@ import safekit.replication.tree.TreeAccess;
  * docs/design/write-path.md follows a write through it.
  */
 public final class Primary {
-    private static final int EIO = 5;
-    private static final int EROFS = 30;
 
     private final TreeAccess tree;
     private final Sender sender;

@@ -86,6 +86,33 @@ public final class Sender {
         answers.send();
     }
 
+    /** A computation that needs the lock. */
+    public interface Query<T, E extends Exception> {
+        T get() throws E;
+    }
+
+    /**
+     * Runs the action with the lock. Unlike {@link #locked}, it wakes no thread and sends no reply.
+     */
+    public void withLock(Runnable action) {
+        lock.lock();
+        try {
+            action.run();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Like {@link #withLock}, with a result. */
+    public <T, E extends Exception> T getWithLock(Query<T, E> query) throws E {
+        lock.lock();
+        try {
+            return query.get();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Waits until everything up to this operation is done on this node. */
     public void awaitDoneUpTo(long sequence) {
         lock.lock();

@@ -16,21 +16,13 @@ import safekit.replication.tree.TreeAccess;
  * names are introduced before it. The caller holds the primary's lock. Introducing may wait, so the
  * session may be over after each call.
  */
-public final class Translation {
+public record Translation(TreeAccess tree, Sender sender) {
     /** How many operations one change may need: its own, and that of {@link #followMade}. */
     static final int PLACES = 2;
 
     private static final int NO_REPLACE = 1;
     private static final int EXCHANGE = 2;
     private static final int WHITEOUT = 4;
-
-    private final TreeAccess tree;
-    private final Sender sender;
-
-    Translation(TreeAccess tree, Sender sender) {
-        this.tree = tree;
-        this.sender = sender;
-    }
 
     /**
      * The operation for a change. Fails when nobody knows how much of the change was made. Then the

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import safekit.core.replication.quarantine.Manifest;
 import safekit.core.replication.quarantine.ManifestLine;
+import safekit.linux.file.DurableFile;
 
 /**
  * Fills one quarantine: first the content of a file, then the lines of the manifest that name it.
@@ -60,8 +61,8 @@ public final class QuarantineWriter {
         first.add(heading);
         first.addAll(roots);
         writer.append(first);
-        sync(all.directory().resolve(id));
-        sync(all.directory());
+        DurableFile.syncDirectory(all.directory().resolve(id));
+        DurableFile.syncDirectory(all.directory());
         return writer;
     }
 
@@ -79,12 +80,6 @@ public final class QuarantineWriter {
             throws IOException {
         long content = Files.exists(all.content(id)) ? Files.size(all.content(id)) : 0;
         return new QuarantineWriter(all, id, all.read(id), whole, content);
-    }
-
-    static void sync(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory)) {
-            channel.force(true);
-        }
     }
 
     public String id() {

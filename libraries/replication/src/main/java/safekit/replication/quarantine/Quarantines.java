@@ -23,6 +23,7 @@ import safekit.core.protocol.bytes.Refused;
 import safekit.core.replication.quarantine.Manifest;
 import safekit.core.replication.quarantine.ManifestLine;
 import safekit.core.replication.quarantine.QuarantineReason;
+import safekit.linux.file.DurableFile;
 
 /**
  * All quarantines of one module: {@code SAFEUSERVAR/quarantine/<date>-<id of the data>}, each with
@@ -141,7 +142,7 @@ public record Quarantines(Path directory) {
                 StandardOpenOption.CREATE,
                 StandardOpenOption.TRUNCATE_EXISTING,
                 StandardOpenOption.SYNC);
-        QuarantineWriter.sync(directory.resolve(id));
+        DurableFile.syncDirectory(directory.resolve(id));
     }
 
     /** Whether the quarantine was acknowledged, and nothing has been added to it since. */

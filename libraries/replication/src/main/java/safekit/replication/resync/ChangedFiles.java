@@ -1,14 +1,11 @@
 package safekit.replication.resync;
 
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 import safekit.core.replication.Entry;
 import safekit.core.replication.Extent;
 import safekit.core.replication.Extents;
@@ -94,20 +91,12 @@ final class ChangedFiles {
             FileId directory = next.get();
             Name from = null;
             do {
-                TreeAccess.Names names = names(directory, from);
+                TreeAccess.Names names = tree.listIfExists(directory, from, NAMES);
                 for (Name name : names.names()) {
                     count(directory, name);
                 }
                 from = names.end();
             } while (from != null && wanted.getAsBoolean());
-        }
-    }
-
-    private TreeAccess.Names names(FileId directory, @Nullable Name from) throws IOException {
-        try {
-            return tree.list(directory, from, NAMES);
-        } catch (NoSuchFileException gone) {
-            return new TreeAccess.Names(List.of(), null);
         }
     }
 

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import safekit.core.protocol.wire.Signal;
 import safekit.core.replication.Entry;
@@ -182,7 +181,7 @@ final class Copier implements AutoCloseable {
                 list(next.get());
             } else {
                 readers.await(() -> !unseen.isEmpty() || idle());
-                if (nothingUnseen()) {
+                if (sender.getWithLock(unseen::isEmpty)) {
                     return;
                 }
             }
@@ -192,15 +191,6 @@ final class Copier implements AutoCloseable {
     private boolean idle() throws IOException {
         questions.inTime();
         return readers.idle() && questions.none() && small.parts() == 0;
-    }
-
-    private boolean nothingUnseen() {
-        sender.lock.lock();
-        try {
-            return unseen.isEmpty();
-        } finally {
-            sender.lock.unlock();
-        }
     }
 
     /**
@@ -220,12 +210,7 @@ final class Copier implements AutoCloseable {
                 gone.add(id);
             }
             room();
-            sender.lock.lock();
-            try {
-                small.bring(nodes);
-            } finally {
-                sender.lock.unlock();
-            }
+            sender.withLock(() -> small.bring(nodes));
         }
     }
 
@@ -254,7 +239,7 @@ final class Copier implements AutoCloseable {
     private void list(FileId directory) throws IOException, Cancelled {
         var listing = new DirectoryListing(sender, tree, pieces, directory, NAMES);
         var parts = new Listings(directory);
-        lists(listing::named);
+        sender.withLock(() -> sender.known.lists(listing::named));
         try {
             boolean more = true;
             while (more) {
@@ -262,18 +247,9 @@ final class Copier implements AutoCloseable {
                 more = listing.next(parts);
             }
         } finally {
-            lists(_ -> {});
+            sender.withLock(() -> sender.known.lists(_ -> {}));
         }
         files.attributesOfDirectory(directory);
-    }
-
-    private void lists(Consumer<Entry> listing) {
-        sender.lock.lock();
-        try {
-            sender.known.lists(listing);
-        } finally {
-            sender.lock.unlock();
-        }
     }
 
     /** Sends the listing of a directory part by part, so that the secondary gets the same names. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import safekit.core.replication.Extents;
+import safekit.linux.concurrent.Threads;
 import safekit.replication.settings.CopyEstimate;
 import safekit.replication.settings.FileLimit;
 import safekit.replication.tree.Causes;
@@ -36,10 +37,7 @@ public final class CopyEstimator {
     void begin(Extents changed, Consumer<IOException> tooMany) {
         long me = current.incrementAndGet();
         count = CopyEstimate.UNKNOWN;
-        Thread.ofPlatform()
-                .daemon()
-                .name("replication counts")
-                .start(() -> run(me, changed, tooMany));
+        Threads.start("replication counts", () -> run(me, changed, tooMany));
     }
 
     private void run(long me, Extents changed, Consumer<IOException> tooMany) {

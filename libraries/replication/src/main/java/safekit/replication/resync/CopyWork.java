@@ -72,10 +72,6 @@ final class CopyWork {
         }
     }
 
-    /**
-     * Hashes that were sent, and that the secondary has not compared yet.
-     *
-     * @param whole whether they are of a whole small file
-     */
-    record Question(File file, long offset, long length, int blockSize, boolean whole) {}
+    /** Hashes that were sent, and that the secondary has not compared yet. */
+    record Question(File file, long offset, long length, int blockSize) {}
 }

@@ -1,7 +1,6 @@
 package safekit.replication.resync;
 
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -129,7 +128,7 @@ public final class DirectoryListing {
         } finally {
             sender.lock.unlock();
         }
-        TreeAccess.Names read = read(from);
+        TreeAccess.Names read = tree.listIfExists(directory, from, most);
         sender.lock.lock();
         try {
             filling = false;
@@ -144,14 +143,6 @@ public final class DirectoryListing {
             }
         } finally {
             sender.lock.unlock();
-        }
-    }
-
-    private TreeAccess.Names read(@Nullable Name from) throws IOException {
-        try {
-            return tree.list(directory, from, most);
-        } catch (NoSuchFileException gone) {
-            return new TreeAccess.Names(List.of(), null);
         }
     }
 

@@ -131,7 +131,7 @@ final class FileCopy {
             readers.first(
                     () -> {
                         attributes(file.id);
-                        locked(() -> done(file));
+                        sender.withLock(() -> done(file));
                     });
         }
     }
@@ -141,15 +141,6 @@ final class FileCopy {
         count.done();
         file.done.run();
         readers.wake();
-    }
-
-    private void locked(Runnable action) {
-        sender.lock.lock();
-        try {
-            action.run();
-        } finally {
-            sender.lock.unlock();
-        }
     }
 
     // ---- a zone
@@ -170,7 +161,7 @@ final class FileCopy {
                 at = end;
             }
         }
-        locked(() -> over(file));
+        sender.withLock(() -> over(file));
     }
 
     /** Says where the next zone may begin. The lock is held. */
@@ -229,8 +220,7 @@ final class FileCopy {
                                                 offset,
                                                 blockSize,
                                                 zone.digests()));
-                        var question =
-                                new CopyWork.Question(file, offset, length, blockSize, false);
+                        var question = new CopyWork.Question(file, offset, length, blockSize);
                         file.open++;
                         questions.ask(number, answer -> answered(question, answer));
                         count.compared(first ? zone.length() : 0);
@@ -298,7 +288,7 @@ final class FileCopy {
             block = differing.nextSetBit(block + run);
         }
         long equal = question.length() - different;
-        locked(
+        sender.withLock(
                 () -> {
                     count.passed(equal);
                     over(question.file());
@@ -308,7 +298,7 @@ final class FileCopy {
     /** Sends data that is known to differ. */
     void exactly(CopyWork.File file, long from, long length) throws IOException, Cancelled {
         copy(file, from, length);
-        locked(() -> over(file));
+        sender.withLock(() -> over(file));
     }
 
     private void copy(CopyWork.File file, long offset, long length) throws IOException, Cancelled {

@@ -18,7 +18,8 @@ import safekit.replication.tree.TreeAccess;
  * is only compared, and need not be sent. First the secondary is asked whether it has them there,
  * because it may know the new name already. Used by the thread that copies.
  */
-final class MovedFiles {
+record MovedFiles(
+        Sender sender, TreeAccess tree, Pieces pieces, Readers readers, OpenQuestions questions) {
     /** Copying a smaller file takes no longer than renaming it. */
     private static final long WORTH = 1 << 20;
 
@@ -27,25 +28,6 @@ final class MovedFiles {
      * all names of a directory.
      */
     private static final int MOST = 256;
-
-    private final Sender sender;
-    private final TreeAccess tree;
-    private final Pieces pieces;
-    private final Readers readers;
-    private final OpenQuestions questions;
-
-    MovedFiles(
-            Sender sender,
-            TreeAccess tree,
-            Pieces pieces,
-            Readers readers,
-            OpenQuestions questions) {
-        this.sender = sender;
-        this.tree = tree;
-        this.pieces = pieces;
-        this.readers = readers;
-        this.questions = questions;
-    }
 
     /** Renames what can be renamed, in this order. */
     void move(List<ResyncPlan.Moved> all) throws IOException, Cancelled {
@@ -57,11 +39,7 @@ final class MovedFiles {
                 ask(moved, there);
             }
         }
-        readers.await(
-                () -> {
-                    questions.inTime();
-                    return questions.none();
-                });
+        readers.await(questions::allAnswered);
         for (ResyncPlan.Moved moved : all) {
             if (there.contains(moved)) {
                 pieces.still(ChangeLocks.Hold.names(), () -> moveNow(moved));

@@ -3,7 +3,6 @@ package safekit.replication.resync;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import safekit.core.protocol.wire.Signal;
 
 /**
@@ -40,14 +39,16 @@ public final class OpenQuestions {
     /** Called when an answer comes. One that nobody waits for is ignored. */
     public void answered(Signal.Differences answer) {
         since = System.nanoTime();
-        Answer waiting = take(answer.sequence());
+        Answer waiting = open.remove(answer.sequence());
         if (waiting != null) {
             waiting.come(answer);
         }
     }
 
-    private @Nullable Answer take(long sequence) {
-        return open.remove(sequence);
+    /** Whether all questions are answered. Fails if an answer is overdue. */
+    public boolean allAnswered() throws IOException {
+        inTime();
+        return none();
     }
 
     public boolean none() {

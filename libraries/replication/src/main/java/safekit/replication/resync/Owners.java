@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import safekit.core.protocol.wire.Signal;
 import safekit.core.replication.FileId;
 import safekit.core.replication.Name;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.sys.Accounts;
 import safekit.replication.settings.Report;
 import safekit.replication.tree.TreeAccess;
@@ -29,17 +30,15 @@ public final class Owners {
      * copy must neither wait for that nor fail because of it.
      */
     static void tell(TreeAccess tree, Consumer<Signal.Owner> receiver, Report report) {
-        Thread.ofPlatform()
-                .daemon()
-                .name("replication owners")
-                .start(
-                        () -> {
-                            try {
-                                of(tree).forEach(receiver);
-                            } catch (IOException failed) {
-                                report.note("owners are not compared: " + failed.getMessage());
-                            }
-                        });
+        Threads.start(
+                "replication owners",
+                () -> {
+                    try {
+                        of(tree).forEach(receiver);
+                    } catch (IOException failed) {
+                        report.note("owners are not compared: " + failed.getMessage());
+                    }
+                });
     }
 
     /**

@@ -10,18 +10,8 @@ import safekit.replication.primary.ChangeLocks;
 import safekit.replication.primary.Sender;
 
 /** Runs the work of a resync piece by piece, as long as its session lasts. Thread-safe. */
-public final class Pieces {
+public record Pieces(Sender sender, long session, long patienceNanos) {
     private static final long LOOK = TimeUnit.MILLISECONDS.toNanos(100);
-
-    private final Sender sender;
-    private final long session;
-    private final long patienceNanos;
-
-    public Pieces(Sender sender, long session, long patienceNanos) {
-        this.sender = sender;
-        this.session = session;
-        this.patienceNanos = patienceNanos;
-    }
 
     /** The time of System.nanoTime at which a wait that begins now has lasted too long. */
     long deadline() {
@@ -79,12 +69,7 @@ public final class Pieces {
 
     /** The most data that one piece should have now. */
     long maxBytes() {
-        sender.lock.lock();
-        try {
-            return sender.window().pieceBytes();
-        } finally {
-            sender.lock.unlock();
-        }
+        return sender.getWithLock(() -> sender.window().pieceBytes());
     }
 
     private <T> void held(

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import safekit.core.replication.ResyncPacer;
+import safekit.linux.concurrent.Threads;
 import safekit.replication.primary.Sender;
 import safekit.replication.settings.Fatal;
 
@@ -44,14 +45,11 @@ public final class Readers implements AutoCloseable {
         this.pieces = pieces;
         this.paced = paced;
         changed = sender.lock.newCondition();
-        sender.lock.lock();
-        try {
-            pacer = new ResyncPacer(System.nanoTime(), sender.changeLocks.begun());
-        } finally {
-            sender.lock.unlock();
-        }
+        pacer =
+                sender.getWithLock(
+                        () -> new ResyncPacer(System.nanoTime(), sender.changeLocks.begun()));
         for (int i = 0; i < threads; i++) {
-            Thread.ofPlatform().daemon().name("replication reads " + i).start(this::work);
+            Threads.start("replication reads " + i, this::work);
         }
     }
 
@@ -117,13 +115,12 @@ public final class Readers implements AutoCloseable {
 
     /** Pauses while it is the application's turn. The caller holds neither the lock nor a hold. */
     void yieldToApplication() throws IOException, Cancelled {
-        long pause;
-        sender.lock.lock();
-        try {
-            pause = paced ? pacer.pause(System.nanoTime(), sender.changeLocks.begun()) : 0;
-        } finally {
-            sender.lock.unlock();
-        }
+        long pause =
+                sender.getWithLock(
+                        () ->
+                                paced
+                                        ? pacer.pause(System.nanoTime(), sender.changeLocks.begun())
+                                        : 0);
         pieces.pause(pause);
     }
 

@@ -14,32 +14,17 @@ import safekit.replication.primary.Sender;
  * Chooses the parts of an extent that a resync looks at. If the fine map knows which blocks have
  * changed, only those. If it does not, or if the secondary has changed something, too, the whole
  * extent. Takes the primary's lock, because the map still changes.
+ *
+ * @param receivers what the logs of the receiver name, in our ids
+ * @param again whether the receiver may have some of it already: nothing is sent unseen
  */
-final class Refinement {
+record Refinement(Sender sender, @Nullable FineMap map, Extents receivers, boolean again) {
     /**
      * A part of a file.
      *
      * @param exact whether it is copied without a comparison: less than what one is worth
      */
     record Zone(long from, long length, boolean exact) {}
-
-    private final Sender sender;
-    private final @Nullable FineMap map;
-    private final Extents receivers;
-    private final boolean again;
-
-    /**
-     * Prepares to choose parts by this fine map; without one, whole extents are chosen.
-     *
-     * @param receivers what the logs of the receiver name, in our ids
-     * @param again whether the receiver may have some of it already: nothing is sent unseen
-     */
-    Refinement(Sender sender, @Nullable FineMap map, Extents receivers, boolean again) {
-        this.again = again;
-        this.sender = sender;
-        this.map = map;
-        this.receivers = receivers;
-    }
 
     /** The parts of one extent, in order. */
     List<Zone> zones(FileId file, long number) {

@@ -20,6 +20,7 @@ import safekit.core.replication.ExtentLog;
 import safekit.core.replication.Extents;
 import safekit.core.replication.LogRecord;
 import safekit.core.replication.ResyncPlan;
+import safekit.linux.concurrent.Threads;
 import safekit.replication.log.ExtentFiles;
 import safekit.replication.log.LoggedFiles;
 import safekit.replication.primary.ChangeLog;
@@ -94,19 +95,17 @@ public final class Resync {
      * may have to search for files.
      */
     public void offerLogs(long ofSession, GenerationRecord own, Link link) {
-        Thread.ofPlatform()
-                .daemon()
-                .name("replication logs")
-                .start(
-                        () -> {
-                            try {
-                                Logs logs = own.logs();
-                                offer(ofSession, link, CHANGES, logs.changes());
-                                offer(ofSession, link, ACTIVITY, logs.activity());
-                            } catch (IOException failed) {
-                                end(link, failed);
-                            }
-                        });
+        Threads.start(
+                "replication logs",
+                () -> {
+                    try {
+                        Logs logs = own.logs();
+                        offer(ofSession, link, CHANGES, logs.changes());
+                        offer(ofSession, link, ACTIVITY, logs.activity());
+                    } catch (IOException failed) {
+                        end(link, failed);
+                    }
+                });
     }
 
     private void end(Link link, IOException failed) {
@@ -136,12 +135,7 @@ public final class Resync {
     }
 
     private Extents own(List<Integer> numbers) throws IOException {
-        sender.lock.lock();
-        try {
-            return log.union(numbers);
-        } finally {
-            sender.lock.unlock();
-        }
+        return sender.getWithLock(() -> log.union(numbers));
     }
 
     /** Called when a session begins. The secondary's logs will come. */
@@ -201,10 +195,7 @@ public final class Resync {
             GenerationRecord own,
             long since,
             Link link) {
-        Thread.ofPlatform()
-                .daemon()
-                .name("replication copies")
-                .start(() -> run(ofSession, plan, own, since, link));
+        Threads.start("replication copies", () -> run(ofSession, plan, own, since, link));
     }
 
     private void run(

@@ -250,7 +250,7 @@ final class SmallFiles {
         file.size = length;
         file.scanned = true;
         file.open = 1;
-        var question = new CopyWork.Question(file, 0, length, block, true);
+        var question = new CopyWork.Question(file, 0, length, block);
         questions.ask(number, answer -> answered(question, answer));
         copy.count().compared(length);
     }

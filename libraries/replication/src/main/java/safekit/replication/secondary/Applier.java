@@ -368,18 +368,18 @@ final class Applier {
      * may be very deep.
      */
     void removeAll(Entry here, TreeAccess.Node node) throws IOException {
-        var changeLocks = new ArrayDeque<Removal>();
-        changeLocks.push(removal(here, node));
-        while (!changeLocks.isEmpty()) {
-            Removal last = changeLocks.peek();
+        var stack = new ArrayDeque<Removal>();
+        stack.push(removal(here, node));
+        while (!stack.isEmpty()) {
+            Removal last = stack.peek();
             if (last.below.hasNext()) {
                 Name name = last.below.next();
                 Optional<TreeAccess.Node> child = tree.lookup(last.node.id(), name);
                 if (child.isPresent()) {
-                    changeLocks.push(removal(new Entry(last.node.id(), name), child.get()));
+                    stack.push(removal(new Entry(last.node.id(), name), child.get()));
                 }
             } else {
-                changeLocks.pop();
+                stack.pop();
                 removeOne(last.here, last.node);
             }
         }

@@ -11,6 +11,7 @@ import safekit.core.replication.Entry;
 import safekit.core.replication.FileId;
 import safekit.core.replication.Moment;
 import safekit.core.replication.Operation;
+import safekit.replication.tree.ForwardingFile;
 import safekit.replication.tree.ForwardingTree;
 import safekit.replication.tree.TreeAccess;
 
@@ -26,7 +27,7 @@ public final class ObservedTree extends ForwardingTree {
     @Override
     public OpenFile open(FileId file, boolean writing) throws IOException {
         OpenFile open = below.open(file, writing);
-        return writing ? new KeptFile(file, open) : open;
+        return writing ? new KeptFile(file, open, listener) : open;
     }
 
     @Override
@@ -130,76 +131,40 @@ public final class ObservedTree extends ForwardingTree {
     }
 
     /** A file of this tree while it is open for writing. */
-    private final class KeptFile implements OpenFile {
-        private final FileId id;
-        private final OpenFile open;
-
-        KeptFile(FileId id, OpenFile open) {
-            this.id = id;
-            this.open = open;
-        }
-
-        @Override
-        public Node stat() throws IOException {
-            return open.stat();
-        }
-
-        @Override
-        public int read(long offset, ByteBuffer into) throws IOException {
-            return open.read(offset, into);
-        }
+    private record KeptFile(FileId id, OpenFile below, OverwriteListener listener)
+            implements ForwardingFile {
 
         @Override
         public void write(long offset, ByteBuffer from) throws IOException {
             listener.overwrites(id, offset, from.remaining());
-            open.write(offset, from);
+            below.write(offset, from);
         }
 
         @Override
         public void truncate(long size) throws IOException {
             listener.cuts(id, size);
-            open.truncate(size);
-        }
-
-        @Override
-        public List<Operation.ExtendedAttribute> extended() throws IOException {
-            return open.extended();
+            below.truncate(size);
         }
 
         @Override
         public void replaceExtended(List<Operation.ExtendedAttribute> all) throws IOException {
-            if (differ(open.extended(), all)) {
-                listener.replacesExtended(open.stat());
+            if (differ(below.extended(), all)) {
+                listener.replacesExtended(below.stat());
             }
-            open.replaceExtended(all);
+            below.replaceExtended(all);
         }
 
         @Override
         public void setAttributes(int mask, Attributes attributes, Moment accessed)
                 throws IOException {
-            listener.changes(open.stat(), mask, attributes);
-            open.setAttributes(mask, attributes, accessed);
-        }
-
-        @Override
-        public long data(long from) throws IOException {
-            return open.data(from);
-        }
-
-        @Override
-        public long hole(long from) throws IOException {
-            return open.hole(from);
+            listener.changes(below.stat(), mask, attributes);
+            below.setAttributes(mask, attributes, accessed);
         }
 
         @Override
         public void punch(long offset, long length) throws IOException {
             listener.overwrites(id, offset, length);
-            open.punch(offset, length);
-        }
-
-        @Override
-        public void close() {
-            open.close();
+            below.punch(offset, length);
         }
     }
 }

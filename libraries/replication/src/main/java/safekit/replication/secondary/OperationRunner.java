@@ -6,7 +6,6 @@ import java.nio.file.NoSuchFileException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import safekit.core.base.Check;
 import safekit.core.protocol.bytes.Refused;
 import safekit.core.protocol.wire.CopyCodec;
@@ -17,6 +16,7 @@ import safekit.core.protocol.wire.WriteCodec;
 import safekit.core.replication.FileId;
 import safekit.core.replication.Moment;
 import safekit.core.replication.Operation;
+import safekit.linux.sys.Errno;
 import safekit.replication.stream.Encoding;
 import safekit.replication.stream.Link;
 import safekit.replication.tree.TreeAccess;
@@ -24,8 +24,11 @@ import safekit.replication.tree.TreeAccess;
 /**
  * Carries out received operations, and answers those that need it: a comparison at once, a sync
  * when the disk has done it. The applying thread calls {@link #run}.
+ *
+ * @param slow where the disk is synced
+ * @param closed whether the process ends
  */
-final class OperationRunner {
+record OperationRunner(TreeAccess tree, Executor slow, BooleanSupplier closed) {
     /** The primary from which an operation came, and the session. */
     record Peer(Link link, long session) {
         void answer(Signal signal) {
@@ -37,22 +40,6 @@ final class OperationRunner {
             link.outbox().put(signal.type(), session, 0, Encoding.of(signal));
             link.flushLater();
         }
-    }
-
-    private final TreeAccess tree;
-    private final Executor slow;
-    private final BooleanSupplier closed;
-
-    /**
-     * Runs operations on this tree.
-     *
-     * @param slow where the disk is synced
-     * @param closed whether the process ends
-     */
-    OperationRunner(TreeAccess tree, Executor slow, BooleanSupplier closed) {
-        this.tree = tree;
-        this.slow = slow;
-        this.closed = closed;
     }
 
     /**
@@ -92,31 +79,16 @@ final class OperationRunner {
     }
 
     private void sync(Peer peer, FileId own, boolean dataOnly, long sequence) {
-        answerLater(
-                peer,
-                () -> {
-                    tree.sync(own, dataOnly);
-                    return new Signal.SyncDone(sequence, 0);
-                },
-                // A file whose last name went away meanwhile has nothing to keep.
-                broken ->
-                        new Signal.SyncDone(
-                                sequence, broken instanceof NoSuchFileException ? 0 : 5));
-    }
-
-    /** Work on the disk that ends with an answer. */
-    private interface Act {
-        Signal run() throws IOException;
-    }
-
-    private void answerLater(Peer peer, Act act, Function<IOException, Signal> otherwise) {
         later(
                 () -> {
+                    int errno = 0;
                     try {
-                        peer.answer(act.run());
+                        tree.sync(own, dataOnly);
                     } catch (IOException broken) {
-                        peer.answer(otherwise.apply(broken));
+                        // A file that was deleted meanwhile has nothing to sync.
+                        errno = broken instanceof NoSuchFileException ? 0 : Errno.EIO;
                     }
+                    peer.answer(new Signal.SyncDone(sequence, errno));
                 });
     }
 

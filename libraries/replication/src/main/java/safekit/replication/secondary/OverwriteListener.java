@@ -11,63 +11,35 @@ import safekit.replication.tree.TreeAccess;
  */
 public interface OverwriteListener {
     /** Ignores everything. */
-    OverwriteListener NONE =
-            new OverwriteListener() {
-                @Override
-                public void overwrites(FileId file, long offset, long length) {}
-
-                @Override
-                public void cuts(FileId file, long size) {}
-
-                @Override
-                public void removes(Entry at, TreeAccess.Node node) {}
-
-                @Override
-                public void changes(TreeAccess.Node node, int mask, Attributes wanted) {}
-
-                @Override
-                public void replacesExtended(TreeAccess.Node node) {}
-
-                @Override
-                public void comes(Entry at) {}
-
-                @Override
-                public void moves(Entry from, Entry to, boolean exchanged) {}
-
-                @Override
-                public void made(FileId file) {}
-
-                @Override
-                public void ends() {}
-            };
+    OverwriteListener NONE = new OverwriteListener() {};
 
     /** These bytes of the file are about to be overwritten. */
-    void overwrites(FileId file, long offset, long length);
+    default void overwrites(FileId file, long offset, long length) {}
 
     /** The file is about to be cut to this size. */
-    void cuts(FileId file, long size);
+    default void cuts(FileId file, long size) {}
 
     /** This name is about to be removed. A directory is empty by then. */
-    void removes(Entry at, TreeAccess.Node node);
+    default void removes(Entry at, TreeAccess.Node node) {}
 
     /** The file is about to get these attributes. Its content may change afterwards. */
-    void changes(TreeAccess.Node node, int mask, Attributes wanted);
+    default void changes(TreeAccess.Node node, int mask, Attributes wanted) {}
 
     /** The file or directory is about to get other extended attributes. */
-    void replacesExtended(TreeAccess.Node node);
+    default void replacesExtended(TreeAccess.Node node) {}
 
     /** A file is about to be made, or to get one more name. Nothing has this name yet. */
-    void comes(Entry at);
+    default void comes(Entry at) {}
 
     /**
      * A file is about to be renamed. Nothing has the new name, or the two files exchange their
      * names.
      */
-    void moves(Entry from, Entry to, boolean exchanged);
+    default void moves(Entry from, Entry to, boolean exchanged) {}
 
     /** The resync made this file. */
-    void made(FileId file);
+    default void made(FileId file) {}
 
     /** The resync is complete and overwrites nothing more. */
-    void ends();
+    default void ends() {}
 }

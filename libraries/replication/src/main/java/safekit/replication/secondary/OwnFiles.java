@@ -99,11 +99,9 @@ public final class OwnFiles {
     }
 
     private Optional<Found> add(Found directory, Name name) throws IOException {
-        var names = new ArrayList<>(directory.path.names());
-        names.add(name);
         Optional<Found> found =
                 tree.lookup(directory.node.id(), name)
-                        .map(node -> new Found(node, new Path(directory.path.root(), names)));
+                        .map(node -> new Found(node, directory.path.resolve(name)));
         found.ifPresent(entries::add);
         if (entries.size() > MAX_ENTRIES) {
             throw new IOException("there are more than " + MAX_ENTRIES + " of them");

@@ -97,12 +97,7 @@ public final class Quarantine implements OverwriteListener {
                 entry.parent().isRoot()
                         ? Optional.of(new Path(entry.parent(), List.of()))
                         : tree.path(entry.parent());
-        return above.map(
-                path -> {
-                    var names = new ArrayList<>(path.names());
-                    names.add(entry.name());
-                    return new Path(path.root(), names);
-                });
+        return above.map(path -> path.resolve(entry.name()));
     }
 
     @Override

@@ -21,6 +21,8 @@ import safekit.core.protocol.wire.OperationCursor;
 import safekit.core.protocol.wire.Signal;
 import safekit.core.replication.FileId;
 import safekit.core.replication.Receiver;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Threads;
 import safekit.replication.settings.FrozenFiles;
 import safekit.replication.settings.Report;
 import safekit.replication.stream.Connection;
@@ -109,7 +111,7 @@ public final class Secondary {
         this.failure = failure;
         this.held = held;
         this.verification = verification;
-        applies = Thread.ofPlatform().daemon().name("replication applies").start(this::work);
+        applies = Threads.start("replication applies", this::work);
     }
 
     /** Tells the user of a file that is copied, with {@code reidetail}. */
@@ -174,11 +176,7 @@ public final class Secondary {
     public void close() {
         locked(() -> closed = true);
         abortFreeze(ROLE_CHANGED);
-        try {
-            applies.join(HANGS);
-        } catch (InterruptedException stop) {
-            Thread.currentThread().interrupt();
-        }
+        Interrupts.run(() -> applies.join(HANGS));
     }
 
     /**

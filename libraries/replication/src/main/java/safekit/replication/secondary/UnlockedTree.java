@@ -15,6 +15,7 @@ import safekit.core.replication.Moment;
 import safekit.core.replication.Operation;
 import safekit.linux.sys.Errno;
 import safekit.replication.tree.FileFailed;
+import safekit.replication.tree.ForwardingFile;
 import safekit.replication.tree.ForwardingTree;
 import safekit.replication.tree.LiftedFlags;
 import safekit.replication.tree.TreeAccess;
@@ -48,9 +49,6 @@ public final class UnlockedTree extends ForwardingTree {
         void run() throws IOException;
     }
 
-    /** A file whose flags are lifted until this is closed. */
-    private record Lifted(FileId file, LiftedFlags unlocked) {}
-
     private void change(Act act, FileId file) throws IOException {
         change(act, List.of(file), List.of());
     }
@@ -74,32 +72,33 @@ public final class UnlockedTree extends ForwardingTree {
         try {
             return change.make();
         } catch (FileFailed refused) {
-            List<Lifted> lifted = refused.errno() == Errno.EPERM ? lift(files, names) : List.of();
+            List<LiftedFlags> lifted =
+                    refused.errno() == Errno.EPERM ? lift(files, names) : List.of();
             if (lifted.isEmpty()) {
                 throw refused;
             }
             try {
                 return change.make();
             } finally {
-                lifted.forEach(each -> each.unlocked.close());
+                lifted.forEach(LiftedFlags::close);
             }
         }
     }
 
-    private List<Lifted> lift(List<FileId> files, List<Entry> names) throws IOException {
+    private List<LiftedFlags> lift(List<FileId> files, List<Entry> names) throws IOException {
         var all = new ArrayList<>(files);
         for (Entry entry : names) {
             all.add(entry.parent());
             Optional<Node> node = below.lookup(entry.parent(), entry.name());
             node.ifPresent(there -> all.add(there.id()));
         }
-        var lifted = new ArrayList<Lifted>();
+        var lifted = new ArrayList<LiftedFlags>();
         for (FileId file : all) {
             LiftedFlags unlocked = below.unlock(file);
             if (unlocked.flags() == 0) {
                 unlocked.close();
             } else {
-                lifted.add(new Lifted(file, unlocked));
+                lifted.add(unlocked);
                 if (told.size() < MOST_TOLD && told.add(file)) {
                     found.accept(file, unlocked.flags());
                 }
@@ -114,12 +113,12 @@ public final class UnlockedTree extends ForwardingTree {
         try {
             return below.open(file, writing);
         } catch (FileFailed refused) {
-            List<Lifted> lifted =
+            List<LiftedFlags> lifted =
                     refused.errno() == Errno.EPERM ? lift(List.of(file), List.of()) : List.of();
             if (lifted.isEmpty()) {
                 throw refused;
             }
-            LiftedFlags unlocked = lifted.getFirst().unlocked;
+            LiftedFlags unlocked = lifted.getFirst();
             try {
                 return new UnlockedFile(below.open(file, writing), unlocked);
             } catch (IOException failed) {
@@ -203,5 +202,15 @@ public final class UnlockedTree extends ForwardingTree {
     public void replaceExtended(FileId file, List<Operation.ExtendedAttribute> all)
             throws IOException {
         change(() -> below.replaceExtended(file, all), file);
+    }
+
+    /** A file that is open for writing while its flags are lifted. */
+    private record UnlockedFile(OpenFile below, LiftedFlags unlocked) implements ForwardingFile {
+
+        @Override
+        public void close() {
+            below.close();
+            unlocked.close();
+        }
     }
 }

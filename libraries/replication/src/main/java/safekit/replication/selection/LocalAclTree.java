@@ -7,6 +7,7 @@ import java.util.List;
 import safekit.core.protocol.bytes.Bytes;
 import safekit.core.replication.FileId;
 import safekit.core.replication.Operation.ExtendedAttribute;
+import safekit.replication.tree.ForwardingFile;
 import safekit.replication.tree.ForwardingTree;
 import safekit.replication.tree.TreeAccess;
 
@@ -78,6 +79,20 @@ final class LocalAclTree extends ForwardingTree {
     public void removeExtended(FileId file, Bytes name) throws IOException {
         if (!isList(name)) {
             below.removeExtended(file, name);
+        }
+    }
+
+    /** An open file of a {@link LocalAclTree}, whose access lists stay as they are on this node. */
+    private record LocalAclFile(OpenFile below) implements ForwardingFile {
+
+        @Override
+        public List<ExtendedAttribute> extended() throws IOException {
+            return told(below.extended());
+        }
+
+        @Override
+        public void replaceExtended(List<ExtendedAttribute> all) throws IOException {
+            below.replaceExtended(wanted(all, below.extended()));
         }
     }
 }

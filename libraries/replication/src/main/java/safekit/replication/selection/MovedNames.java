@@ -12,21 +12,10 @@ import safekit.replication.tree.TreeAccess;
 /**
  * Finds the entries below a directory that would start or stop being replicated if the directory
  * moved, because {@code <notreplicated>} matches paths. One object serves for one walk.
+ *
+ * @param differing receives each entry that is found, but nothing below it
  */
-public final class MovedNames {
-    private final TreeAccess tree;
-    private final Exclusions rules;
-    private final Consumer<Entry> differing;
-
-    /**
-     * Prepares a walk through this tree. {@code differing} is told each entry that was found, but
-     * nothing below it.
-     */
-    public MovedNames(TreeAccess tree, Exclusions rules, Consumer<Entry> differing) {
-        this.tree = tree;
-        this.rules = rules;
-        this.differing = differing;
-    }
+public record MovedNames(TreeAccess tree, Exclusions rules, Consumer<Entry> differing) {
 
     /**
      * Walks a directory that is replicated both at its path {@code before} the move and at its path

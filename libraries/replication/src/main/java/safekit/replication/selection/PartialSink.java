@@ -1,5 +1,8 @@
 package safekit.replication.selection;
 
+import static safekit.linux.sys.Errno.EIO;
+import static safekit.linux.sys.Errno.EXDEV;
+
 import java.io.IOException;
 import java.util.Optional;
 import safekit.core.replication.Entry;
@@ -20,18 +23,6 @@ import safekit.replication.tree.TreeAccess;
  * this costs one look into a table.
  */
 final class PartialSink implements ChangeSink {
-    private static final int EIO = 5;
-    private static final int EXDEV = 18;
-
-    /** The reply to a change that no program has asked for. */
-    private static final Reply SILENT =
-            new Reply() {
-                @Override
-                public void send() {}
-
-                @Override
-                public void fail(int errno) {}
-            };
 
     private enum Way {
         REPLICATED,
@@ -117,7 +108,7 @@ final class PartialSink implements ChangeSink {
         time.inode = inode;
         time.generation = generation;
         if (replicated.before(time) == 0) {
-            replicated.after(time, 0, SILENT);
+            replicated.after(time, 0, Reply.SILENT);
         }
     }
 

@@ -70,7 +70,6 @@ public final class Connection {
     private static final int PACKET_MAX = 256 << 10;
 
     private final Endpoint endpoint;
-    private final Refusals refusals;
     private final Traffic traffic;
     private final Report report;
     private final User user;
@@ -86,12 +85,10 @@ public final class Connection {
     public Connection(
             ReplicationSettings settings,
             Endpoint endpoint,
-            Refusals refusals,
             Traffic traffic,
             Report report,
             User user) {
         this.endpoint = endpoint;
-        this.refusals = refusals;
         this.traffic = traffic;
         this.report = report;
         this.user = user;
@@ -114,7 +111,7 @@ public final class Connection {
      */
     public synchronized void accepted(Handshake handshake) {
         if (!handshake.isLaterThan(lastCalled)) {
-            refusals.add();
+            traffic.refused();
             greeted(handshake).close("a later call is here already");
             return;
         }
@@ -123,7 +120,7 @@ public final class Connection {
     }
 
     private Link greeted(Handshake handshake) {
-        return Link.greeted(handshake, new FromLink(), refusals, traffic, name, packet);
+        return new Link(handshake, new FromLink(), traffic, name, packet);
     }
 
     private synchronized void replace(Handshake handshake) {
@@ -184,7 +181,7 @@ public final class Connection {
 
     private synchronized boolean useIfWanted(long mine, Handshake handshake) {
         if (!wanted(mine)) {
-            refusals.add();
+            traffic.refused();
             greeted(handshake).close("not wanted any more");
             return false;
         }
@@ -243,7 +240,7 @@ public final class Connection {
         @Override
         public void frame(Link link, FrameReader frame, ByteBuffer bytes) throws Refused {
             if (!isCurrent(link)) {
-                refusals.add();
+                traffic.refused();
                 return;
             }
             var whole = new Frame(frame, bytes);

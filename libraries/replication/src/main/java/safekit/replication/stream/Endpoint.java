@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.protocol.bytes.Mismatch;
 import safekit.core.protocol.bytes.Refused;
 import safekit.core.protocol.wire.Lane;
+import safekit.linux.concurrent.Interrupts;
+import safekit.linux.concurrent.Threads;
 import safekit.replication.settings.ReplicationSettings;
 import safekit.replication.settings.Report;
 
@@ -35,7 +37,7 @@ public final class Endpoint {
     private static final long TOLD_EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final ScheduledExecutorService timer;
-    private final Refusals refusals;
+    private final Traffic traffic;
     private final Report report;
     private final WaitingConnections waiting = new WaitingConnections();
     private final Semaphore handshakes = new Semaphore(MOST_GREETINGS);
@@ -48,12 +50,12 @@ public final class Endpoint {
     public Endpoint(
             ReplicationSettings settings,
             ScheduledExecutorService timer,
-            Refusals refusals,
+            Traffic traffic,
             Report report)
             throws IOException {
         seals = new HandshakeSeals(settings);
         this.timer = timer;
-        this.refusals = refusals;
+        this.traffic = traffic;
         this.report = report;
         server = listen(settings);
     }
@@ -91,11 +93,7 @@ public final class Endpoint {
     /** Accepts until {@link #close}; each caller is greeted on its own thread. */
     public void accept(Consumer<Handshake> accepted) {
         ServerSocketChannel from = server;
-        accepting =
-                Thread.ofPlatform()
-                        .daemon()
-                        .name("replication accepts")
-                        .start(() -> loop(from, accepted));
+        accepting = Threads.start("replication accepts", () -> loop(from, accepted));
     }
 
     private void loop(ServerSocketChannel from, Consumer<Handshake> accepted) {
@@ -103,10 +101,7 @@ public final class Endpoint {
             try {
                 SocketChannel socket = from.accept();
                 if (handshakes.tryAcquire()) {
-                    Thread.ofPlatform()
-                            .daemon()
-                            .name("replication greets")
-                            .start(() -> answer(socket, accepted));
+                    Threads.start("replication greets", () -> answer(socket, accepted));
                 } else {
                     refuse(socket, "too many at once");
                 }
@@ -139,7 +134,7 @@ public final class Endpoint {
     }
 
     private void refuse(SocketChannel socket, String why) {
-        refusals.add();
+        traffic.refused();
         close(socket);
         if (due(tellAt)) {
             report.note("a connection was refused: " + why);
@@ -170,7 +165,7 @@ public final class Endpoint {
         int connections = seals.settings().connections();
         for (int place = 0; place < connections; place++) {
             var lane = new Lane(stream, place, connections);
-            Thread.ofPlatform().daemon().name("replication calls").start(() -> connect(call, lane));
+            Threads.start("replication calls", () -> connect(call, lane));
         }
         return call;
     }
@@ -230,10 +225,8 @@ public final class Endpoint {
             server.close();
             Thread thread = accepting;
             if (thread != null) {
-                thread.join(Duration.ofSeconds(1));
+                Interrupts.run(() -> thread.join(Duration.ofSeconds(1)));
             }
-        } catch (InterruptedException stop) {
-            Thread.currentThread().interrupt();
         } catch (IOException failed) {
             report.note("the replication port was not closed: " + failed.getMessage());
         }

@@ -11,6 +11,7 @@ import safekit.core.protocol.bytes.Refused;
 import safekit.core.protocol.wire.FrameReader;
 import safekit.core.protocol.wire.FrameType;
 import safekit.core.protocol.wire.FrameWriter;
+import safekit.linux.concurrent.Threads;
 import safekit.linux.sys.ResourceLimits;
 
 /**
@@ -63,7 +64,6 @@ public final class Link {
 
     private final ByteChannel channel;
     private final User user;
-    private final Refusals refusals;
     private final Traffic traffic;
     private final FrameReader frames;
     private final FrameWriter writer;
@@ -90,44 +90,28 @@ public final class Link {
     private volatile String why = "closed";
     private volatile long writingSince;
 
-    private Link(
-            Handshake handshake,
-            User user,
-            Refusals refusals,
-            Traffic traffic,
-            String name,
-            int packet) {
-        this.channel = handshake.channel();
-        this.user = user;
-        this.refusals = refusals;
-        this.traffic = traffic;
-        this.frames = handshake.frames();
-        this.writer = handshake.writer();
-        this.compresses = handshake.compresses();
-        this.outbox = new Outbox(writer, packet);
-        this.in = room(Buffers.USUAL);
-        this.reads = Thread.ofPlatform().daemon().name(name + " reads").unstarted(this::read);
-        this.writes = Thread.ofPlatform().daemon().name(name + " writes").unstarted(this::write);
-    }
-
-    private static ByteBuffer room(int bytes) {
-        return ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
-    }
-
     /**
      * Makes a link of a connection after its handshakes.
      *
      * @param name of its threads
      * @param packet bytes of payload from which on a frame takes no further operation
      */
-    static Link greeted(
-            Handshake handshake,
-            User user,
-            Refusals refusals,
-            Traffic traffic,
-            String name,
-            int packet) {
-        return new Link(handshake, user, refusals, traffic, name, packet);
+    Link(Handshake handshake, User user, Traffic traffic, String name, int packet) {
+
+        this.channel = handshake.channel();
+        this.user = user;
+        this.traffic = traffic;
+        this.frames = handshake.frames();
+        this.writer = handshake.writer();
+        this.compresses = handshake.compresses();
+        this.outbox = new Outbox(writer, packet);
+        this.in = room(Buffers.USUAL);
+        this.reads = Threads.unstarted(name + " reads", this::read);
+        this.writes = Threads.unstarted(name + " writes", this::write);
+    }
+
+    private static ByteBuffer room(int bytes) {
+        return ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
     }
 
     /** Starts both threads. */
@@ -204,7 +188,7 @@ public final class Link {
         try {
             channel.close();
         } catch (IOException failed) {
-            refusals.add();
+            traffic.refused();
         }
     }
 
@@ -227,7 +211,7 @@ public final class Link {
                 keep(arriving);
             }
         } catch (Refused refused) {
-            refusals.add();
+            traffic.refused();
             reason = refused.getMessage();
         } catch (IOException failed) {
             reason = "" + failed.getMessage();
@@ -254,7 +238,7 @@ public final class Link {
                 if (refused.reason() != Refusal.Reason.WRONG_SESSION) {
                     throw refused;
                 }
-                refusals.add();
+                traffic.refused();
             }
         }
     }

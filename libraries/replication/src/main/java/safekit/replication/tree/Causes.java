@@ -10,23 +10,14 @@ import safekit.linux.file.FileFlags;
 import safekit.linux.sys.CallFailed;
 import safekit.linux.sys.Errno;
 
-/** Says in words for an administrator why something could not be done with replicated files. */
-public final class Causes {
+/**
+ * Says in words for an administrator why something could not be done with replicated files.
+ *
+ * @param directories path of each replicated directory
+ */
+public record Causes(TreeAccess tree, IntFunction<String> directories) {
     /** With so many free bytes, the disk is not too full for a name or an extended attribute. */
     private static final long ROOM = 4 << 20;
-
-    private final TreeAccess tree;
-    private final IntFunction<String> directories;
-
-    /**
-     * Explains failures in these trees.
-     *
-     * @param directories path of each replicated directory
-     */
-    public Causes(TreeAccess tree, IntFunction<String> directories) {
-        this.tree = tree;
-        this.directories = directories;
-    }
 
     /** The reason without the file, for messages that name the file themselves. */
     public static String reason(Throwable failure) {

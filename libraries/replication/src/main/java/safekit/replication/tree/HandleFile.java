@@ -15,19 +15,11 @@ import safekit.linux.sys.Memory;
 import safekit.linux.sys.Scratch;
 
 /** A regular file of a {@link HandleTree} through one descriptor. */
-final class HandleFile implements TreeAccess.OpenFile {
+record HandleFile(FileId file, int descriptor) implements TreeAccess.OpenFile {
     private static final int SEEK_DATA = 3;
     private static final int SEEK_HOLE = 4;
     private static final int KEEP_SIZE = 1;
     private static final int PUNCH_HOLE = 2;
-
-    private final FileId file;
-    private final int descriptor;
-
-    HandleFile(FileId file, int descriptor) {
-        this.file = file;
-        this.descriptor = descriptor;
-    }
 
     @Override
     public TreeAccess.Node stat() throws IOException {

@@ -112,6 +112,16 @@ public interface TreeAccess {
      */
     Names list(FileId directory, @Nullable Name beyond, int most) throws IOException;
 
+    /** Like {@link #list(FileId, Name, int)}, but a directory that was removed is empty. */
+    default Names listIfExists(FileId directory, @Nullable Name beyond, int most)
+            throws IOException {
+        try {
+            return list(directory, beyond, most);
+        } catch (NoSuchFileException gone) {
+            return new Names(List.of(), null);
+        }
+    }
+
     /** Is told each name of a directory, and returns whether it wants more. */
     interface Visit {
         boolean name(Name name) throws IOException;

@@ -5,6 +5,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.jspecify.annotations.Nullable;
 import safekit.core.protocol.wire.Signal;
+import safekit.linux.concurrent.Threads;
 import safekit.replication.primary.Sender;
 import safekit.replication.resync.Cancelled;
 import safekit.replication.resync.Pieces;
@@ -76,10 +77,7 @@ public final class Verifications {
             var pieces = new Pieces(sender, session, how.timeoutNanos());
             var verifier = new Verifier(sender, tree, pieces, how);
             running = verifier;
-            Thread.ofPlatform()
-                    .daemon()
-                    .name("replication verifies")
-                    .start(() -> run(verifier, number));
+            Threads.start("replication verifies", () -> run(verifier, number));
         } finally {
             sender.lock.unlock();
         }

@@ -1,7 +1,6 @@
 package safekit.replication.verification;
 
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,12 +46,7 @@ final class VerifiedFile {
     /** The names of a directory in a range, or as many of them as can be sent at once. */
     TreeAccess.Names names(FileId directory, @Nullable Name from, @Nullable Name to)
             throws IOException {
-        TreeAccess.Names all;
-        try {
-            all = tree.list(directory, from, MOST);
-        } catch (NoSuchFileException gone) {
-            all = new TreeAccess.Names(List.of(), null);
-        }
+        TreeAccess.Names all = tree.listIfExists(directory, from, MOST);
         Name end = all.end();
         if (to == null || (end != null && end.compareTo(to) < 0)) {
             return all;

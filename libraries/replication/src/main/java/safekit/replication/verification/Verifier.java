@@ -5,9 +5,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import safekit.core.protocol.wire.Signal;
-import safekit.core.replication.Entry;
 import safekit.core.replication.FileId;
 import safekit.core.replication.FileQueue;
 import safekit.core.replication.Name;
@@ -73,25 +71,16 @@ final class Verifier {
 
     private void directory(FileId directory) throws IOException, Cancelled {
         var listing = new DirectoryListing(sender, tree, pieces, directory, NAMES);
-        lists(listing::named);
+        sender.withLock(() -> sender.known.lists(listing::named));
         try {
             boolean more = true;
             while (more) {
                 more = part(directory, listing);
             }
         } finally {
-            lists(_ -> {});
+            sender.withLock(() -> sender.known.lists(_ -> {}));
         }
         spots(List.of(new Spot(directory, Optional.empty(), directory, 0)));
-    }
-
-    private void lists(Consumer<Entry> listing) {
-        sender.lock.lock();
-        try {
-            sender.known.lists(listing);
-        } finally {
-            sender.lock.unlock();
-        }
     }
 
     private boolean part(FileId directory, DirectoryListing listing) throws IOException, Cancelled {
@@ -225,11 +214,7 @@ final class Verifier {
     }
 
     private void answers() throws IOException, Cancelled {
-        await(
-                () -> {
-                    questions.inTime();
-                    return questions.none();
-                });
+        await(questions::allAnswered);
     }
 
     private void await(Readers.Condition condition) throws IOException, Cancelled {

@@ -8,14 +8,7 @@ import safekit.core.config.IpAddress;
  * address: each client that hears the question would take this node for the only owner of the
  * address. Under {@code vmac_invisible} the node's answers name the virtual MAC address.
  */
-final class ArpRules {
-    private final Plan plan;
-    private final StringBuilder text;
-
-    ArpRules(Plan plan, StringBuilder text) {
-        this.plan = plan;
-        this.text = text;
-    }
+record ArpRules(Plan plan, StringBuilder text) {
 
     /** The nftables expression for a question for the MAC address of this virtual address. */
     static String question(IpAddress address) {

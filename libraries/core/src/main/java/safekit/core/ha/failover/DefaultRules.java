@@ -3,13 +3,7 @@ package safekit.core.ha.failover;
 import static safekit.core.ha.failover.Expression.equal;
 
 import java.util.List;
-import java.util.stream.Stream;
-import safekit.core.base.DisplayState;
-import safekit.core.base.ModuleState;
-import safekit.core.base.Substate;
 import safekit.core.ha.failover.Expression.And;
-import safekit.core.ha.failover.Expression.Not;
-import safekit.core.ha.failover.Expression.Or;
 import safekit.core.ha.failover.Rule.Group;
 
 /**
@@ -58,37 +52,16 @@ public final class DefaultRules {
     }
 
     /**
-     * The rules of a module with replicated directories. A node that starts waits until it knows
-     * that its data is the newest: the other node's resources are unknown until that node tells
-     * them, and {@code rfs.uptodate} is init while this node still asks, which keeps the start in
-     * WAIT Transient.
-     */
-    public static List<Rule> ofReplication() {
-        return List.of(
-                component("rfs_notuptodate_server", dataNotUptodate()),
-                component("degraded_server", equal("remote.rfs.degraded", Resources.UP)));
-    }
-
-    /**
      * The rule of a module that replicates nothing although a heartbeat has {@code ident="flow"},
      * which is for replication. Nothing will ever give {@code rfs.uptodate} a value, so this rule
      * makes the module wait.
      */
     public static Rule ofFlowWithoutData() {
-        return component("flow_without_rfs", equal("rfs.uptodate", Resources.INIT));
-    }
-
-    /**
-     * The rule that makes a secondary with {@code syncat} wait for its schedule. The state machine
-     * knows which node this rule concerns.
-     */
-    public static Rule ofSchedule() {
-        var notUp =
-                new Expression.Compare(
-                        ResourcePattern.parse("rfs.syncat"),
-                        Expression.Relation.DIFFERENT,
-                        Resources.UP);
-        return component("rfs_syncat_wait", notUp);
+        return new Rule(
+                "flow_without_rfs",
+                Group.COMPONENT,
+                equal("rfs.uptodate", Resources.INIT),
+                RuleAction.wait);
     }
 
     /**
@@ -109,26 +82,7 @@ public final class DefaultRules {
                 "rfs_forceuptodate", new And(isolated, recent), "rfs.uptodate", Resources.UP);
     }
 
-    private static Expression dataNotUptodate() {
-        var peerServes =
-                Stream.of(ModuleState.ALONE, ModuleState.PRIM)
-                        .flatMap(
-                                state ->
-                                        Stream.of(Substate.Transient, Substate.Ready)
-                                                .map(substate -> new DisplayState(state, substate)))
-                        .map(state -> equal("remote.state.local", state.toString()))
-                        .reduce(Or::new)
-                        .orElseThrow();
-        return new And(
-                equal("rfs.uptodate", Resources.DOWN),
-                new Not(new And(equal("remote.rfs.uptodate", Resources.UP), peerServes)));
-    }
-
     private static Rule checker(String label, String resource, RuleAction action) {
         return new Rule(label, Group.CHECKER, equal(resource, Resources.DOWN), action);
-    }
-
-    private static Rule component(String label, Expression condition) {
-        return new Rule(label, Group.COMPONENT, condition, RuleAction.wait);
     }
 }

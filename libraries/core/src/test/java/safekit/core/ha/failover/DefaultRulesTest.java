@@ -16,7 +16,7 @@ class DefaultRulesTest {
                         "interface_failure: if (intf.? == down) then wait();",
                         "ip_failure: if (ip.? == down) then stopstart();",
                         "splitbrain_failure: if (splitbrain.uptodate == down) then wait();");
-        assertThat(DefaultRules.ofReplication())
+        assertThat(SampleRules.ofReplication())
                 .extracting(Rule::toString)
                 .containsExactly(
                         "rfs_notuptodate_server: if (rfs.uptodate == down"
@@ -26,8 +26,6 @@ class DefaultRulesTest {
                                 + " || remote.state.local == \"PRIM Transient\""
                                 + " || remote.state.local == \"PRIM Ready\"))) then wait();",
                         "degraded_server: if (remote.rfs.degraded == up) then wait();");
-        assertThat(DefaultRules.ofSchedule())
-                .hasToString("rfs_syncat_wait: if (rfs.syncat != up) then wait();");
         assertThat(DefaultRules.ofDelta())
                 .hasToString(
                         "rfs_forceuptodate: if (heartbeat.* == down && cluster() == down"
@@ -58,7 +56,7 @@ class DefaultRulesTest {
 
     @Test
     void stale_data_waits_unless_an_uptodate_peer_serves() {
-        var rule = DefaultRules.ofReplication().getFirst().condition();
+        var rule = SampleRules.ofReplication().getFirst().condition();
         var stale = Resources.of(Map.of("rfs.uptodate", "down"), Map.of());
 
         assertThat(rule.holds(stale)).isTrue();

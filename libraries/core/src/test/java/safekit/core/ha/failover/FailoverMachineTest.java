@@ -35,7 +35,7 @@ class FailoverMachineTest {
                             List.of(
                                     rule("t_a", Group.CHECKER, "tcp.a", RuleAction.restart),
                                     rule("custom_x", Group.USER, "custom.x", RuleAction.stop)),
-                            DefaultRules.ofReplication())
+                            SampleRules.ofReplication())
                     .flatMap(List::stream)
                     .toList();
 
