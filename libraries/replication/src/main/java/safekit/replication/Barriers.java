@@ -16,10 +16,10 @@ import safekit.replication.tree.Causes;
 import safekit.replication.tree.TreeAccess;
 
 /**
- * Syncs the disk when the state machine orders a drain, settle, capture or checkpoint, and answers
- * with an event, so that the state machine knows that the changes up to then are durable. Each
- * order first waits for the changes that it covers. When a disk cannot be synced, or a received
- * operation cannot be applied, the state machine is told that instead. Thread-safe.
+ * Syncs the disk when the state machine requests a drain, sync, capture or checkpoint, and raises
+ * an event once the changes up to then are durable. Each request first waits for the changes that
+ * it covers. If a disk cannot be synced, or a received operation cannot be applied, the event
+ * reports that failure instead. Thread-safe.
  */
 final class Barriers {
     private final Sender sender;
@@ -45,11 +45,9 @@ final class Barriers {
     private volatile String lost = "";
 
     /**
-     * Begins without any drain or checkpoint.
-     *
-     * @param causes says why something failed
-     * @param slow where they wait and sync
-     * @param raise gives an event to the state machine
+     * @param causes describes failures
+     * @param slow runs the waits and syncs
+     * @param raise passes an event to the state machine
      */
     Barriers(
             Sender sender,
@@ -75,7 +73,7 @@ final class Barriers {
 
     /**
      * Refuses new changes, and waits until the secondary has confirmed those that were answered
-     * early, or until it no longer counts.
+     * early, or has been dropped.
      */
     void finishWrites() {
         sender.lock.lock();
@@ -99,10 +97,10 @@ final class Barriers {
     }
 
     /**
-     * Refuses new changes, waits until all earlier ones are answered, and syncs the disk. {@link
-     * Event.Drained} tells the end.
+     * Refuses new changes, waits until all earlier ones are answered, syncs the disk, and raises
+     * {@link Event.Drained}.
      *
-     * @param alone done with the lock, when this node is alone and nothing changes any more
+     * @param alone runs under the lock after the sync, if this node has no secondary
      */
     void drain(long token, Runnable alone) {
         sender.locked(
@@ -143,7 +141,7 @@ final class Barriers {
     }
 
     /**
-     * Waits until the last operation is answered, by whatever rule, or until the drain is lifted.
+     * Waits until the last operation is answered, under any rule, or until the drain is cancelled.
      */
     private void waitQuiet(long token) {
         while (drainToken == token
@@ -158,11 +156,11 @@ final class Barriers {
         primary.draining(false);
     }
 
-    // ---- settle
+    // ---- sync
 
     /**
-     * Applies everything that was received, and syncs the disk. {@link Event.DiskSynced} tells the
-     * end.
+     * Applies everything that was received, and syncs the disk. Raises {@link Event.DiskSynced}
+     * when done.
      */
     void syncDisk(long token) {
         slow.execute(
@@ -176,8 +174,8 @@ final class Barriers {
     }
 
     /**
-     * Waits for the changes that are being made, and syncs the disk. The same events as for {@link
-     * #syncDisk} tell the end.
+     * Waits for the changes in progress, and syncs the disk. Raises the same events as {@link
+     * #syncDisk}.
      */
     void capture(long token) {
         var begun = new long[1];
@@ -224,7 +222,7 @@ final class Barriers {
                 lost = causes.of(failed);
             }
         }
-        // The kernel tells a lost write once: who asks later must learn it too.
+        // The kernel reports a lost write only once, so the error is kept for later syncs.
         if (lost.isEmpty()) {
             then.run();
         } else {
@@ -251,7 +249,7 @@ final class Barriers {
 
     /**
      * Puts a checkpoint into the stream, so that both nodes sync all changes before it to their
-     * disks. {@link Event.Checkpointed} tells the end.
+     * disks. Raises {@link Event.Checkpointed} when done.
      */
     void checkpoint(long token) {
         Checkpoints.Wanted wanted = Checkpoints.wanted(sender, token);

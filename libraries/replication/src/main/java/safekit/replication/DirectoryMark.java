@@ -16,11 +16,11 @@ import safekit.linux.sys.Memory;
 import safekit.linux.sys.Scratch;
 
 /**
- * An extended attribute of a replicated directory that says which data is in it, by the anchor: a
- * number that the generation record of that data carries too.
+ * An extended attribute that identifies the data in a replicated directory. It holds the anchor, a
+ * number that is also in the generation record of that data.
  *
- * @param anchor that of the generation record to which the data belongs
- * @param previous the one before, should the generation record not know the new one yet
+ * @param anchor the anchor of the generation record to which the data belongs
+ * @param previous the previous anchor, in case the generation record has not been updated yet
  */
 public record DirectoryMark(long anchor, long previous) {
     /** Name of the attribute. */

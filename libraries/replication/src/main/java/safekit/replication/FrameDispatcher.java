@@ -118,7 +118,7 @@ final class FrameDispatcher implements Connection.User {
             case Signal.Goodbye(var why, var sentence) ->
                     report.note("the peer ends the stream: " + why + " " + sentence);
             case Signal.Owner owner ->
-                    // A directory service may be asked.
+                    // The lookup may block on a directory service.
                     Threads.start("replication owners", () -> Owners.compare(owner, report));
             case Signal.Verify(long number) -> verifications.asked(number);
             case Signal.Verified verified -> verifications.verified(verified);

@@ -27,9 +27,7 @@ public final class Inquiries {
     private final AtomicBoolean counted = new AtomicBoolean();
 
     /**
-     * Prepares to answer from these parts of one {@link ReplicationEngine}.
-     *
-     * @param verify asks the primary; why it cannot be asked, or empty
+     * @param verify requests a verification from the primary; returns an error, or an empty text
      */
     Inquiries(
             Sender sender,
@@ -51,7 +49,7 @@ public final class Inquiries {
         return resync.progress();
     }
 
-    /** Counts what a resync would have to look at now; see {@link #estimate}. */
+    /** Counts what a resync would have to examine now; see {@link #estimate}. */
     public void beginEstimate(GenerationRecord own) {
         log.act(sender, () -> estimate.begin(log.union(own.logs().changes())));
     }

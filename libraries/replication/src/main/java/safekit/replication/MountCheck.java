@@ -15,9 +15,9 @@ import safekit.linux.sys.Scratch;
 import safekit.replication.settings.Fatal;
 
 /**
- * Asks the server of each mounted directory now and then for its space, a request that changes
- * nothing ({@code checkintv}, {@code checktime}). The thread that asks a hung server is lost until
- * the connection is aborted, so each question has its own. Closed before the mounts are.
+ * Detects hung mounts by calling statfs on each of them periodically ({@code checkintv}, {@code
+ * checktime}). A call to a hung mount blocks until the connection is aborted, so each call has its
+ * own thread. Close this before the mounts.
  */
 final class MountCheck implements AutoCloseable {
     private final List<Path> mounts;
@@ -29,10 +29,10 @@ final class MountCheck implements AutoCloseable {
     /**
      * Starts the thread that checks these mounts.
      *
-     * @param interval between two rounds
-     * @param patience how long an answer may take
-     * @param hung told once, in words, when one takes longer; must abort the mounts. When they are
-     *     not unmounted within the same time, the process ends
+     * @param interval the pause between two rounds
+     * @param patience how long a call may take
+     * @param hung called once with a message after a timeout; must abort the mounts. If they are
+     *     not unmounted within another timeout, the process exits
      */
     MountCheck(List<Path> mounts, Duration interval, Duration patience, Consumer<String> hung) {
         this.mounts = List.copyOf(mounts);
@@ -73,7 +73,9 @@ final class MountCheck implements AutoCloseable {
         return answered.await(patience.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Asks one mount. An error is an answer, too: nobody waits for a connection that has ended. */
+    /**
+     * Calls statfs. An error counts as a response, because a closed connection blocks no program.
+     */
     private static void ask(Path mount) {
         Scratch scratch = Scratch.mine();
         byte[] path = mount.toString().getBytes(StandardCharsets.UTF_8);

@@ -34,10 +34,10 @@ import safekit.replication.tree.HandleTree;
 import safekit.replication.tree.TreeAccess;
 
 /**
- * The replicated directories of a module. While the module does not serve, each one has a write
- * protection, a read-only mount. While it serves, the FUSE mount for the application lies over that
- * write protection. So there is no moment at which paired data can be changed without the
- * replication. Each directory is marked with the anchor of its data. Not thread-safe.
+ * The replicated directories of a module. Each has a write protection, which is a read-only mount.
+ * On the primary, the application's FUSE mount lies on top of it, so replicated data can never be
+ * changed without the replication. Each directory is marked with the anchor of its data. Not
+ * thread-safe.
  */
 public final class ReplicatedDirectories implements Closeable {
     private final List<Path> paths;
@@ -60,11 +60,11 @@ public final class ReplicatedDirectories implements Closeable {
     }
 
     /**
-     * Opens these directories, whose paths are absolute and without links. A mount that a dead
-     * process left is detached.
+     * Opens these directories, whose paths are absolute and contain no symbolic links. A mount left
+     * by a dead process is detached.
      *
-     * @param acl whether access lists are replicated
-     * @param notes hears, in words, what became of names that are not replicated
+     * @param acl whether ACLs are replicated
+     * @param notes receives a message for each excluded file that is moved aside
      */
     public static ReplicatedDirectories open(
             List<ReplicatedDirectory> directories, boolean acl, Consumer<String> notes)
@@ -100,7 +100,7 @@ public final class ReplicatedDirectories implements Closeable {
         return paths.get(index);
     }
 
-    /** Whether something is at this path below a directory. A link that leads nowhere counts. */
+    /** Whether this path exists below a directory. A dangling symbolic link counts. */
     public boolean exists(int index, String way) throws IOException {
         return status(index, way) != null;
     }
@@ -194,8 +194,8 @@ public final class ReplicatedDirectories implements Closeable {
     }
 
     /**
-     * Asks each mount for a sign of life every interval, until it is unmounted. When one does not
-     * answer within the patience, all are aborted, and {@code hung} is told why.
+     * Checks each mount periodically until it is unmounted. If one does not respond within the
+     * timeout, all are aborted, and {@code hung} receives the reason.
      */
     public void watch(Duration interval, Duration patience, Consumer<String> hung) {
         if (check != null) {
@@ -249,7 +249,7 @@ public final class ReplicatedDirectories implements Closeable {
         return new DiskProbe(trees, interval);
     }
 
-    /** Takes all mounts away, whoever still uses them; the write protections remain. */
+    /** Unmounts all directories, even if they are in use. The write protections remain. */
     public void unmount() throws IOException {
         unmount(() -> false);
     }
@@ -269,8 +269,8 @@ public final class ReplicatedDirectories implements Closeable {
     }
 
     /**
-     * Stores the anchor and its predecessor in each root, durably: the generation record that names
-     * the new anchor is persisted next and must never be older or younger than what the roots say.
+     * Durably stores the anchor and its predecessor in each root. The generation record with the
+     * new anchor is written next, and must match the roots both before and after that write.
      */
     public void writeAnchor(long anchor, long previous) throws IOException {
         for (int i = 0; i < paths.size(); i++) {

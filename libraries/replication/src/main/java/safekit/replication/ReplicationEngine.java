@@ -48,9 +48,9 @@ import safekit.replication.verification.Verifications;
 
 /**
  * The replication of one mirror module. It has a method for each effect of the mirror's state
- * machine, and gives events back to it (docs/generations.md section 3). The thread of the module's
- * loop calls the methods, and they return soon. When something takes longer, an event tells its
- * end. Nothing here decides who may serve.
+ * machine, and returns events to it (docs/generations.md section 3). The module's event loop calls
+ * the methods, which return quickly; longer work raises an event when it completes. Nothing here
+ * decides which node is primary.
  */
 public final class ReplicationEngine implements AutoCloseable {
     private static final String APART = "the secondary cannot be told what was done";
@@ -150,7 +150,7 @@ public final class ReplicationEngine implements AutoCloseable {
                         this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** The sink to which the mount of this directory tells its changes. */
+    /** The sink to which the mount of this directory reports its changes. */
     public ChangeSink sink(int directory) {
         return primary.sink(directory);
     }
@@ -160,12 +160,12 @@ public final class ReplicationEngine implements AutoCloseable {
         return traffic.refusals();
     }
 
-    /** What travelled on the stream since the last call. Only one thread may call it. */
+    /** The stream's statistics since the last call. Only one thread may call this. */
     public Figures figures() {
         return meter.figures(System.nanoTime());
     }
 
-    /** Gives an event to the state machine, with the present time. */
+    /** Gives an event to the state machine, with the current time. */
     void raise(LongFunction<Event> event) {
         events.accept(event.apply(clock.getAsLong()));
     }
@@ -183,7 +183,7 @@ public final class ReplicationEngine implements AutoCloseable {
         raise(now -> new Event.CheckpointHeld(now, session, number));
     }
 
-    /** Answers the primary that this checkpoint is on this secondary's disk. */
+    /** Confirms to the primary that this checkpoint is on the secondary's disk. */
     public void confirm(long session, long number) {
         secondary.confirm(session, number);
     }
@@ -204,8 +204,8 @@ public final class ReplicationEngine implements AutoCloseable {
     }
 
     /**
-     * Refuses new changes, waits until all earlier ones are answered, and syncs the disk. {@link
-     * Event.Drained} tells the end.
+     * Refuses new changes, waits until all earlier ones are answered, and syncs the disk. Raises
+     * {@link Event.Drained} when done.
      */
     public void drain(long token, GenerationRecord own) {
         barriers.drain(token, () -> keepFineMap(own));
@@ -213,7 +213,7 @@ public final class ReplicationEngine implements AutoCloseable {
 
     /**
      * Refuses new changes until {@link #reopen}, and waits until the secondary has all that were
-     * answered. The thread for steps of transitions calls it.
+     * answered. Called on the thread that runs the state machine's tasks.
      */
     public void finishWrites() {
         barriers.finishWrites();
@@ -249,16 +249,16 @@ public final class ReplicationEngine implements AutoCloseable {
     }
 
     /**
-     * Called when the generation record on the disk says that the log is not complete. Changes go
-     * on without being logged.
+     * Called when the generation record on the disk says that the log is not complete. Changes
+     * continue without being logged.
      */
     public void degraded() {
         log.act(sender, log::degrade);
     }
 
     /**
-     * Begins a resync: copies what differs, and sends all new changes from now on. {@link
-     * Event.Copied} tells the end.
+     * Begins a resync: copies what differs, and sends all new changes from now on. Raises {@link
+     * Event.Copied} when done.
      *
      * @param since for {@link GenerationComparison.Copy#SINCE_DATE}, seconds of the Unix epoch
      */
@@ -272,10 +272,9 @@ public final class ReplicationEngine implements AutoCloseable {
     }
 
     /**
-     * Begins a resync as secondary: sends this node's logs to the primary, and accepts what it
-     * copies.
+     * Begins a resync as secondary: sends this node's logs to the primary, and accepts its data.
      *
-     * @param order where the changes go that the sender never had; empty when it had them all
+     * @param order where to save the changes that the primary never had; empty if there are none
      */
     public void receive(long session, GenerationRecord own, Optional<QuarantineOrder> order) {
         log.act(sender, log::follow);
@@ -294,8 +293,8 @@ public final class ReplicationEngine implements AutoCloseable {
     }
 
     /**
-     * Makes the listener that keeps this node's own changes: those that the logs name, or whole
-     * files when the logs do not say enough.
+     * Creates the listener that saves this node's own changes: the logged ones, or whole files if
+     * the logs are incomplete.
      */
     private OverwriteListener keeper(Optional<QuarantineOrder> order, GenerationRecord own)
             throws IOException {
@@ -307,7 +306,7 @@ public final class ReplicationEngine implements AutoCloseable {
         return Quarantine.of(order.get(), tree, ours, settings.extentSize());
     }
 
-    /** Makes this node send the operations of the session from now on, after a swap. */
+    /** Makes this node send the operations of the session from now on, after a switchover. */
     public void lead(long session) {
         log.act(sender, log.fine()::end);
         following = 0;
@@ -324,7 +323,7 @@ public final class ReplicationEngine implements AutoCloseable {
                 });
     }
 
-    /** Makes this node receive the operations of the session from now on, after a swap. */
+    /** Makes this node receive the operations of the session from now on, after a switchover. */
     public void follow(long session) {
         log.act(sender, log::follow);
         sender.locked(
@@ -337,7 +336,7 @@ public final class ReplicationEngine implements AutoCloseable {
         connection.session(session);
     }
 
-    /** Greets the peer by these settings from now on. */
+    /** Uses these settings for all further connections to the peer. */
     public void move(ReplicationSettings next) throws IOException {
         connection.move(next, timer);
     }
@@ -379,24 +378,24 @@ public final class ReplicationEngine implements AutoCloseable {
     }
 
     /**
-     * Applies everything that was received, and syncs the disk. {@link Event.DiskSynced} tells the
-     * end.
+     * Applies everything that was received, and syncs the disk. Raises {@link Event.DiskSynced}
+     * when done.
      */
     public void syncDisk(long token) {
         barriers.syncDisk(token);
     }
 
     /**
-     * Waits for the changes that began before the current log, and syncs the disk. {@link
-     * Event.DiskSynced} tells the end.
+     * Waits for the changes that began before the current log, and syncs the disk. Raises {@link
+     * Event.DiskSynced} when done.
      */
     public void capture(long token) {
         barriers.capture(token);
     }
 
     /**
-     * Makes both nodes sync all changes up to now to their disks. {@link Event.Checkpointed} tells
-     * the end.
+     * Makes both nodes sync all changes up to now to their disks. Raises {@link Event.Checkpointed}
+     * when done.
      */
     public void checkpoint(long token) {
         barriers.checkpoint(token);
@@ -410,10 +409,7 @@ public final class ReplicationEngine implements AutoCloseable {
                                 .forEach(number -> sender.put(new Signal.Retire(number))));
     }
 
-    /**
-     * Connects to the peer, which serves. {@link Event.StreamUp} or {@link Event.StreamDown} tells
-     * the result.
-     */
+    /** Connects to the primary, and raises {@link Event.StreamUp} or {@link Event.StreamDown}. */
     public void openStream() {
         connection.open(
                 () -> raise(Event.StreamUp::new),
@@ -426,9 +422,7 @@ public final class ReplicationEngine implements AutoCloseable {
         connection.close(timer);
     }
 
-    /**
-     * Sends a message to the other node's state machine, behind everything that was sent before.
-     */
+    /** Sends a message to the other node's state machine, after everything that was sent before. */
     public void sendControl(Control control) {
         if (control instanceof Control.Begin begin) {
             connection.session(begin.session());
@@ -447,8 +441,8 @@ public final class ReplicationEngine implements AutoCloseable {
     }
 
     /**
-     * Runs several times in a second. A bug must end the process here, because the timer would only
-     * stop calling this.
+     * Runs several times a second. A bug must end the process here, because the timer would
+     * silently stop calling this method.
      */
     private void tick() {
         try {

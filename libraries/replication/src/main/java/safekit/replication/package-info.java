@@ -1,55 +1,58 @@
 /**
- * Copies every change in the directories of a mirror module to the other node
+ * Replicates every change in the directories of a mirror module to the peer
  * (docs/protocol/stream.md).
  *
- * <p>Four things always hold. Operations are in the stream in the order in which they happen on the
- * primary's disk. What a copy reads cannot change until it is sent. Nobody holds a lock during a
- * network call. Every queue is bounded. Nothing here decides who may serve: the state machine of
- * the mirror does that, through {@link safekit.replication.ReplicationEngine}.
+ * <p>There are four invariants. Operations enter the stream in the order in which they happen on
+ * the primary's disk. Data that a resync has read cannot change until it is sent. No lock is held
+ * during a network call. Every queue is bounded. Nothing here decides which node is primary: the
+ * mirror's state machine does that, through {@link safekit.replication.ReplicationEngine}.
  *
- * <p>The module process uses this package, and of the others only {@code settings} and {@code
- * quarantine}. docs/design/write-path.md lists them all; each uses only those below it.
+ * <p>The module process uses only this package, {@code settings} and {@code quarantine}.
+ * docs/design/write-path.md lists all packages; each uses only those below it.
  *
  * <ul>
- *   <li>{@link safekit.replication.ReplicationEngine}: has a method for each effect of the state
- *       machine, and gives events back
- *   <li>{@code FrameDispatcher}: gives what arrives on the stream to the object that handles it
- *   <li>{@code Barriers}: drain, settle and checkpoint
- *   <li>{@link safekit.replication.Inquiries}: answers an administrator
- *   <li>{@link safekit.replication.ReplicatedDirectories}: mounts, write protections and marks the
+ *   <li>{@link safekit.replication.ReplicationEngine}: executes the effects of the state machine,
+ *       and returns events
+ *   <li>{@code FrameDispatcher}: passes incoming frames to their handlers
+ *   <li>{@code Barriers}: drains, syncs and checkpoints
+ *   <li>{@link safekit.replication.Inquiries}: answers an administrator's queries
+ *   <li>{@link safekit.replication.ReplicatedDirectories}: mounts, write-protects and marks the
  *       directories
- *   <li>{@code MountCheck}: asks whether the mounts answer
+ *   <li>{@code MountCheck}: detects hung mounts
  * </ul>
  *
- * <p>Threads wait for the following, and each wait has an end. A bug on any of these threads ends
- * the process.
+ * <p>A bug on any thread ends the process. Every wait is bounded:
  *
  * <ul>
- *   <li>a change of the application before it begins: twice the longer of locktimeout and
- *       sendtimeout, then EIO; after it was made, for a place in flight: an answer of the
- *       secondary, or the rule that follows when it is dropped after locktimeout or sendtimeout
- *   <li>our own operations for a place in flight: the same, or the end of the session
- *   <li>the extent log: the write that is being made; a failure is told as ReplicationFailed, then
- *       changes wait as above until the generation record says that the log is not complete
- *   <li>drain: the last change and answer; an answer that is missing ends it by the rule that the
- *       machine gives after its timeout. Lifted by reopen, lead, close
- *   <li>checkpoint: changes that are being made on the local disk; room for the times of what
- *       changed: an answer of the secondary, or the end of the session
- *   <li>settle: what was received before, and the local disk; after a failed operation the end of
- *       the session, by the state machine that was told, within locktimeout, else SyncFailed
- *   <li>the reading thread of a secondary with a full queue: the applying thread, a failure, the
- *       end of the session, close. The primary's locktimeout ends that session
- *   <li>a resync: logs of the receiver and a moment without changes within locktimeout; each answer
- *       and hold within reitimeout, else the stream is closed; the end of the session. Its walk
- *       waits for its readers, whose waits are those
- *   <li>a change of a name that is not replicated, for the time of its directory to be logged and
- *       sent: as a change of the application before it begins; then the time is not told
- *   <li>a question to a mount: checktime; then its connection is aborted, and after the same time
- *       again the process ends
- *   <li>handshakes: 5 seconds; writing to a connection, by its own thread or, when little is
- *       queued, by the worker or the reading thread that put it: sendtimeout on the primary, then
- *       the machine closes it; on the secondary the primary's reading thread, which waits for
- *       nobody that writes
+ *   <li>A change waits to begin for at most twice the longer of locktimeout and sendtimeout, and
+ *       then fails with EIO. Once made, it waits for a free slot until the secondary acknowledges
+ *       an operation, or is dropped after one of those timeouts.
+ *   <li>An internal operation waits for a slot in the same way, or until the session ends.
+ *   <li>An append to the extent log waits for the write in progress. A failure raises
+ *       ReplicationFailed; changes then wait as above until the generation record marks the log as
+ *       incomplete.
+ *   <li>A drain waits for the last change and its acknowledgement. If that is missing, the state
+ *       machine changes the rule after its timeout. {@code reopen}, {@code lead} and {@code close}
+ *       cancel a drain.
+ *   <li>A checkpoint waits for the changes in progress on the local disk, and for slots to send
+ *       their modification times, which take an acknowledgement or the end of the session.
+ *   <li>A sync on the secondary waits for the operations received before it, and for the local
+ *       disk. After a failed operation, it waits up to locktimeout for the state machine to end the
+ *       session, and then raises SyncFailed.
+ *   <li>The secondary's reader thread waits on a full queue until the applier thread makes progress
+ *       or fails, the session ends, or the engine is closed. The primary ends such a session after
+ *       locktimeout.
+ *   <li>A resync waits up to locktimeout for the secondary's logs and for a moment without changes,
+ *       and up to reitimeout for each answer and each lock; then it closes the stream. The end of
+ *       the session cancels it. Its tree walk waits for its readers, which have the same limits.
+ *   <li>A change of an excluded name waits, like any change before it begins, until the time of its
+ *       directory is logged and sent. After a timeout, that time is not replicated.
+ *   <li>A mount check waits for checktime, and then aborts the mount. After the same time again,
+ *       the process exits.
+ *   <li>A handshake takes at most 5 seconds.
+ *   <li>A socket write runs on the link's writer thread or, if little is queued, on the thread that
+ *       queued it. On the primary, the state machine closes the stream after sendtimeout. On the
+ *       secondary, the write waits for the primary's reader thread, which never waits for a writer.
  * </ul>
  */
 package safekit.replication;

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 public interface BlockHash {
     /**
      * Hashes the bytes between the buffer's position and limit, which do not move. The result goes
-     * into {@code halves[2 * block]} and the element behind it.
+     * into {@code halves[2 * block]} and the element after it.
      */
     void hash(ByteBuffer bytes, long[] halves, int block);
 }

@@ -26,7 +26,7 @@ public final class ExtentLog {
     /** The largest batch in bytes. */
     public static final int BATCH_MAX = 1 << 20;
 
-    /** The most bytes that one fact needs in a batch. */
+    /** The most bytes that one record needs in a batch. */
     public static final int FACT_MAX = 1 + 12 + 12 + 2 + Name.MAX;
 
     /** The version of the format that is written. */
@@ -63,7 +63,7 @@ public final class ExtentLog {
     /**
      * A log that was read.
      *
-     * @param extents all facts; for a damaged file they say that everything may differ
+     * @param extents all records; for a damaged file they say that everything may differ
      * @param length the length up to the end of the last good batch, in bytes
      * @param sequence the number of the next batch
      * @param sentence what is wrong and where; empty when nothing is
@@ -111,7 +111,7 @@ public final class ExtentLog {
     /**
      * Reads the file between the buffer's position and limit.
      *
-     * @param factsMax with more facts than this the log says that everything may differ
+     * @param factsMax with more records than this the log says that everything may differ
      */
     public static Contents read(ByteBuffer bytes, int factsMax) throws Refused {
         ByteBuffer file = bytes.slice().order(ByteOrder.LITTLE_ENDIAN);

@@ -7,7 +7,7 @@ import java.util.List;
 import safekit.core.base.Check;
 
 /**
- * A growing set of extents in primitive arrays; each takes some 40 bytes. Looking one up allocates
+ * A growing set of extents in primitive arrays; each takes about 40 bytes. Looking one up allocates
  * nothing, and adding one only when the arrays grow. Members have positions without gaps, in the
  * order in which they were added. Not thread-safe.
  */

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import safekit.core.base.Check;
 
 /**
- * Knows which extents the log on the disk names. No write passes before the current log names its
+ * Knows which extents the log on the disk names. No write passes before the current log lists its
  * extents; so after a crash the log says what may differ from the other node. At a checkpoint a new
  * log becomes the current one. The old one stays until the generation record no longer names it.
  * Single-threaded; {@link #covers} allocates nothing.
@@ -16,15 +16,15 @@ import safekit.core.base.Check;
  * {@link #current}; the caller syncs that to the disk and calls {@link #logged}. Then the caller
  * asks {@link #covers} again, because a checkpoint may have begun meanwhile.
  *
- * <p>A file is <em>fresh</em> when it was made under a name that the current log names, or in a
+ * <p>A file is <em>fresh</em> when it was made under a name that the current log lists, or in a
  * fresh directory (docs/decisions/018-fresh-files.md). After a crash everything below a logged name
  * is compared anyway, so nothing more about a fresh file needs to be logged: a new tree of any size
- * costs one fact.
+ * costs one record.
  */
 public final class ExtentTracker {
     /**
-     * How many fresh files are remembered, with some 40 MB. Files made beyond that are logged as
-     * old ones are.
+     * The most fresh files that are remembered, about 40 MB. Further new files are logged like old
+     * ones.
      */
     private static final int FRESH_MAX = 1_000_000;
 
@@ -39,7 +39,7 @@ public final class ExtentTracker {
      * Starts with an empty log.
      *
      * @param extentSize the size of an extent in bytes, a multiple of 4096
-     * @param factsMax with more facts than this a log says that everything may differ
+     * @param factsMax with more records than this a log says that everything may differ
      */
     public ExtentTracker(int extentSize, int factsMax, int firstLog) {
         Check.that(
@@ -60,7 +60,7 @@ public final class ExtentTracker {
         return current;
     }
 
-    /** How many extents the current log names one by one. */
+    /** How many extents the current log lists one by one. */
     public int extents() {
         return now.extents();
     }
@@ -71,7 +71,7 @@ public final class ExtentTracker {
         logs.put(log, content);
     }
 
-    /** Whether this write may pass, because the current log names all its extents. */
+    /** Whether this write may pass, because the current log lists all its extents. */
     public boolean covers(long number, int generation, long offset, long length) {
         if (fresh.find(number, generation, 0) >= 0) {
             return true;
@@ -86,9 +86,9 @@ public final class ExtentTracker {
     }
 
     /**
-     * Notes that a file was made under this name, or without a name. It is {@linkplain
-     * #fresh(FileId) fresh} if the current log leads to it. This is called after the change and
-     * looks at the log of now, because a checkpoint may have begun meanwhile.
+     * Records that a file was created under this name, or without a name. It is {@linkplain
+     * #fresh(FileId) fresh} if the current log covers that name. This is checked after the change,
+     * because a checkpoint may have switched the log meanwhile.
      */
     public void made(FileId file, Optional<Entry> as) {
         boolean found = as.isEmpty() || covers(new LogRecord.NameOf(as.get()));
@@ -97,7 +97,7 @@ public final class ExtentTracker {
         }
     }
 
-    /** Whether nothing about this file must be logged except its place when it moves. */
+    /** Whether this file needs no log records, except for its location when it is renamed. */
     public boolean fresh(FileId file) {
         return fresh.find(file.number(), file.generation(), 0) >= 0;
     }
@@ -108,7 +108,7 @@ public final class ExtentTracker {
     }
 
     /**
-     * Whether this fact is in the current log, or need not be. The place of each file is needed
+     * Whether this record is in the current log, or need not be. The place of each file is needed
      * once, also that of a fresh directory, because old files may have moved there.
      */
     public boolean covers(LogRecord fact) {
@@ -148,7 +148,7 @@ public final class ExtentTracker {
     }
 
     /**
-     * Those of the facts that the current log lacks. When the log is full, this is one fact:
+     * Those of the records that the current log lacks. When the log is full, this is one record:
      * everything may differ.
      */
     public List<LogRecord> missing(List<LogRecord> wanted) {
@@ -167,8 +167,8 @@ public final class ExtentTracker {
     }
 
     /**
-     * Notes that these facts are in this log on the disk. If the log was dropped meanwhile, nothing
-     * changes.
+     * Records that these records are in this log on the disk. If the log was dropped meanwhile,
+     * nothing changes.
      */
     public void logged(int log, List<LogRecord> facts) {
         Extents extents = logs.get(log);

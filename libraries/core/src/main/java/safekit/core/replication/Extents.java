@@ -13,8 +13,8 @@ import java.util.function.Function;
 
 /**
  * A collection of what may differ between two nodes: extents of data, ends of files, names and
- * attributes; or simply everything, and then it holds no single fact. It only grows. Its parts are
- * sorted, so equal content gives equal work. Not thread-safe.
+ * attributes; or simply everything, and then it holds no single record. It only grows. Its parts
+ * are sorted, so equal content gives equal work. Not thread-safe.
  */
 public final class Extents {
     private static final int PATH_MAX = 4096;
@@ -47,12 +47,12 @@ public final class Extents {
         return data.size();
     }
 
-    /** How many facts there are; a limit on this number bounds the memory. */
+    /** How many records there are; a limit on this number bounds the memory. */
     public int size() {
         return data.size() + tails.size() + nodes.size() + names.size() + attributes.size();
     }
 
-    /** From now on everything may differ. Single facts add nothing to that and are dropped. */
+    /** From now on everything may differ. Single records add nothing to that and are dropped. */
     public void addEverything() {
         everything = true;
         data = new ExtentSet();
@@ -70,7 +70,7 @@ public final class Extents {
         }
     }
 
-    /** Adds one fact. */
+    /** Adds one record. */
     public void add(LogRecord fact) {
         if (everything) {
             return;
@@ -125,7 +125,7 @@ public final class Extents {
         return first != null && extent >= first;
     }
 
-    /** Whether this name may stand for something else on the other node. */
+    /** Whether this name may refer to another file on the other node. */
     public boolean contains(Entry name) {
         return everything || names.contains(name);
     }
@@ -169,8 +169,8 @@ public final class Extents {
     }
 
     /**
-     * The path from a replicated directory to a file, as far as the facts say it; empty when a part
-     * of it is missing.
+     * The path from a replicated directory to a file, as far as the records say it; empty when a
+     * part of it is missing.
      */
     public Optional<Path> path(FileId file) {
         var reversed = new ArrayList<Name>();
@@ -188,7 +188,8 @@ public final class Extents {
 
     /**
      * The same content with the file ids of another node. If {@code translation} knows no id for a
-     * file, the file does not exist there and is left out; the fact about its name says what to do.
+     * file, the file does not exist there and is left out; the record about its name says what to
+     * do.
      */
     public Extents translated(Function<FileId, Optional<FileId>> translation) {
         var result = new Extents();
@@ -222,7 +223,7 @@ public final class Extents {
         return result;
     }
 
-    /** The facts in an order in which they can be written down and read again. */
+    /** The records in an order in which they can be written down and read again. */
     public List<LogRecord> facts() {
         var all = new ArrayList<LogRecord>();
         if (everything) {

@@ -5,17 +5,17 @@ package safekit.core.replication;
  * (docs/decisions/003-file-ids.md). It is the inode's number and generation on the node that wrote
  * it, so it has a meaning only within one session or one log file.
  *
- * @param number the number of the inode; 0 only for the top of a replicated directory
- * @param generation the generation of the inode; for the top of a replicated directory its position
- *     in the configuration
+ * @param number the number of the inode; 0 only for the root of a replicated directory
+ * @param generation the generation of the inode; for the root of a replicated directory its
+ *     position in the configuration
  */
 public record FileId(long number, int generation) implements Comparable<FileId> {
-    /** The top of a replicated directory, by its position in the configuration. */
+    /** The root of a replicated directory, by its position in the configuration. */
     public static FileId root(int directory) {
         return new FileId(0, directory);
     }
 
-    /** Whether this is the top of a replicated directory. */
+    /** Whether this is the root of a replicated directory. */
     public boolean isRoot() {
         return number == 0;
     }

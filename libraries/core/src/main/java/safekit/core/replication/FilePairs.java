@@ -5,10 +5,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Remembers which file of this node is which file of the other one, and finds a pair by either
- * side. The pairs are in primitive arrays; each takes some 40 bytes. A file of the other node may
- * also be remembered without one of ours. The tops of replicated directories are never in here. Not
- * thread-safe.
+ * A bidirectional map between the file ids of this node and those of the peer. The pairs are in
+ * primitive arrays, about 40 bytes each. A file of the peer may also be stored without a local one.
+ * The roots of replicated directories are never stored. Not thread-safe.
  */
 public final class FilePairs {
     private static final int FIRST = 64;
@@ -27,7 +26,7 @@ public final class FilePairs {
 
     /**
      * A hash table for each side finds a pair: it holds the pair's position plus one; 0 means that
-     * the place is free.
+     * the slot is free.
      */
     private int[] byTheirs = new int[2 * FIRST];
 
@@ -81,7 +80,7 @@ public final class FilePairs {
         byOurs[ourSlot(our.number(), our.generation())] = size;
     }
 
-    /** Notes that a file of the other node has lost its partner here. It is still remembered. */
+    /** Records that a file of the other node has lost its partner here. It is still remembered. */
     public void part(FileId their) {
         int at = position(their);
         if (at != NONE && get(at, OURS) != 0) {
@@ -114,7 +113,7 @@ public final class FilePairs {
         return byTheirs[theirSlot(their.number(), their.generation())] - 1;
     }
 
-    /** Moves the last pair to the place of one that was removed. */
+    /** Moves the last pair to the slot of one that was removed. */
     private void move(int from, int to) {
         if (from == to) {
             return;
@@ -154,7 +153,7 @@ public final class FilePairs {
         return slot;
     }
 
-    /** Frees a place of a table, and moves those behind it up if they may move. */
+    /** Frees a slot of a table, and shifts later entries of its probe chain back. */
     private void free(boolean ofTheirs, int slot) {
         int[] table = ofTheirs ? byTheirs : byOurs;
         int mask = table.length - 1;

@@ -1,9 +1,9 @@
 package safekit.core.replication;
 
 /**
- * A set of files in primitive arrays, with 12 bytes for each place; at most two thirds of the
- * places are taken. Looking a file up allocates nothing, and adding one only when the set grows.
- * The tops of replicated directories are never in here. Not thread-safe.
+ * A set of files in primitive arrays, with 12 bytes for each slot; at most two thirds of the slots
+ * are taken. Looking a file up allocates nothing, and adding one only when the set grows. The roots
+ * of replicated directories are never in here. Not thread-safe.
  */
 public final class FileSet {
     private static final int FIRST = 64;
@@ -24,7 +24,7 @@ public final class FileSet {
     }
 
     /**
-     * Adds a file. Returns false when it was in the set, or is the top of a replicated directory.
+     * Adds a file. Returns false when it was in the set, or is the root of a replicated directory.
      */
     public boolean add(FileId file) {
         if (file.isRoot() || contains(file)) {

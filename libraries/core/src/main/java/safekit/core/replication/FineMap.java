@@ -5,9 +5,9 @@ import java.util.List;
 import safekit.core.base.Check;
 
 /**
- * Remembers which blocks of 4 KiB have changed in the logged extents, so that a copy need not send
- * whole extents. It has one bitmap for each extent, up to a limit. For extents that it does not
- * {@link #knows know} the blocks must be compared. The map is in memory and is saved at an orderly
+ * Remembers which blocks of 4 KiB have changed in the logged extents, so that a resync need not
+ * send whole extents. It has one bitmap for each extent, up to a limit. For extents that it does
+ * not {@link #knows know} the blocks must be compared. The map is in memory and is saved at a clean
  * stop ({@link FineMapFile}). Single-threaded; {@link #written} allocates only to grow.
  */
 public final class FineMap {
@@ -39,8 +39,8 @@ public final class FineMap {
     }
 
     /**
-     * Lets the map go on with another log. What it knows stays known, and these other extents are
-     * unknown. The caller must not change them any more.
+     * Continues the map with another log. Tracked extents stay tracked, and these others are
+     * unknown. The caller must no longer change them.
      */
     public void beyond(Extents others) {
         unknown = others;

@@ -11,8 +11,8 @@ import safekit.core.protocol.bytes.Refused;
 import safekit.core.protocol.bytes.Writer;
 
 /**
- * Saves a {@link FineMap} as a file (docs/protocol/files.md). It is written whole at an orderly
- * stop and removed at the next start before anything changes.
+ * Saves a {@link FineMap} as a file (docs/protocol/files.md). It is written whole at a clean stop
+ * and removed at the next start before anything changes.
  */
 public final class FineMapFile {
     /** The version of the format that is written. */

@@ -4,9 +4,8 @@ import java.util.Arrays;
 import safekit.core.base.Check;
 
 /**
- * Measures how long things take, in a histogram of fixed size. It has 32 steps in each power of
- * two, so a quantile is at most 1/32 above the true value. Recording allocates nothing. Not
- * thread-safe.
+ * A fixed-size latency histogram. It has 32 buckets for each power of two, so a quantile is at most
+ * 1/32 above the true value. Recording allocates nothing. Not thread-safe.
  */
 public final class Latencies {
     private static final int STEP_BITS = 5;

@@ -1,8 +1,8 @@
 package safekit.core.replication;
 
-/** One fact of an extent log: something that may differ from what the other node has. */
+/** One record of an extent log: something that may differ from what the other node has. */
 public sealed interface LogRecord {
-    /** The file has this name now. The newest such fact about a file counts. */
+    /** The file has this name now. The newest such record about a file counts. */
     record Node(FileId file, Entry entry) implements LogRecord {}
 
     /** The data of consecutive extents may differ. */
@@ -16,7 +16,7 @@ public sealed interface LogRecord {
     /** The owner, mode, times, size or extended attributes may differ. */
     record AttributesOf(FileId file) implements LogRecord {}
 
-    /** The name may stand for something else: it was created, removed or replaced. */
+    /** The name may refer to another file: it was created, removed or replaced. */
     record NameOf(Entry entry) implements LogRecord {}
 
     /** Everything may differ: there was too much to list, or it is not known. */

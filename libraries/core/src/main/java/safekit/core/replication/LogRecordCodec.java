@@ -33,7 +33,9 @@ final class LogRecordCodec {
         }
     }
 
-    /** Adds all facts to {@code extents}. With more than {@code factsMax} everything may differ. */
+    /**
+     * Adds all records to {@code extents}. With more than {@code factsMax} everything may differ.
+     */
     static void readAll(Reader in, Extents extents, int factsMax) throws Refused {
         while (in.remaining() > 0) {
             int kind = in.u8("kind of fact");

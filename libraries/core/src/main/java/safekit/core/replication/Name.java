@@ -82,7 +82,7 @@ public final class Name implements Comparable<Name> {
         return Arrays.hashCode(bytes);
     }
 
-    /** The name for people. Bytes that are not UTF-8 are replaced. */
+    /** The name for display. Bytes that are not UTF-8 are replaced. */
     @Override
     public String toString() {
         return new String(bytes, StandardCharsets.UTF_8);

@@ -157,7 +157,7 @@ public sealed interface Operation {
     /**
      * During a resync: the names of a directory, in order, in one or several parts. The receiver
      * removes names that it has and that are not in the list. It answers which files it had to
-     * make, because they have no data yet. A part with the number {@link #SINGLE} names one file,
+     * create, because they have no data yet. A part with the number {@link #SINGLE} names one file,
      * removes nothing and is not answered.
      *
      * @param part the number of the part, from 0

@@ -10,8 +10,8 @@ import safekit.core.base.Check;
  * it, unless it fits into its {@link CommitWindow}. Then it is answered <em>early</em>, as soon as
  * it is done here, and an fsync waits for it instead: see {@link #barrier}.
  *
- * <p>Each change is taken for its answer exactly once. Its place becomes free, the oldest first,
- * when it was taken and is done here. An early change keeps its place until the secondary has
+ * <p>Each change is taken for its answer exactly once. Its slot becomes free, the oldest first,
+ * when it was taken and is done here. An early change keeps its slot until the secondary has
  * confirmed it or no longer counts, so that a planned stop waits for it.
  */
 public final class Outstanding {
@@ -21,7 +21,7 @@ public final class Outstanding {
         ALONE,
         /** When this node has done it and the secondary has confirmed it. */
         PAIRED,
-        /** Not now: a doubt is being resolved, and the changes wait. */
+        /** Not yet: the changes wait until the state machine has decided. */
         FROZEN,
         /** Never: changes that wait fail. */
         NOTHING
@@ -73,7 +73,7 @@ public final class Outstanding {
         ready = new long[capacity];
     }
 
-    /** Whether the next change must wait for a free place. */
+    /** Whether the next change must wait for a free slot. */
     public boolean full() {
         return next - oldest > mask;
     }
@@ -99,7 +99,7 @@ public final class Outstanding {
         return begin(now, 0, CommitWindow.WRITE);
     }
 
-    /** Begins a change of so many bytes, which is answered early if it fits into the window. */
+    /** Begins a change of this many bytes, which is answered early if it fits into the window. */
     public long begin(long now, long bytes, CommitWindow window) {
         return begin(now, bytes, window, 0);
     }
@@ -125,7 +125,7 @@ public final class Outstanding {
         return sequence;
     }
 
-    /** Notes that this node has done the change, or failed to do it. */
+    /** Records that this node has done the change, or failed to do it. */
     public void localDone(long sequence) {
         Check.that(sequence >= oldest && sequence < next, "an operation that is done has begun");
         Check.that((states[index(sequence)] & LOCAL) == 0, "an operation is done once");
@@ -136,7 +136,7 @@ public final class Outstanding {
     }
 
     /**
-     * Notes that the secondary has confirmed all changes up to this number. A number that came
+     * Records that the secondary has confirmed all changes up to this number. A number that came
      * before changes nothing.
      */
     public void remoteDone(long upTo) {
@@ -151,7 +151,7 @@ public final class Outstanding {
     }
 
     /**
-     * Notes that the secondary has synced its disk for this fsync. If the fsync waits no longer,
+     * Records that the secondary has synced its disk for this fsync. If the fsync waits no longer,
      * nothing changes.
      */
     public void remoteSynced(long sequence) {
@@ -169,8 +169,8 @@ public final class Outstanding {
     }
 
     /**
-     * The session is over: changes from now on are not sent, and nobody waits for the confirmation
-     * of earlier ones.
+     * The session has ended: changes from now on are not sent, and nobody waits for the
+     * confirmation of earlier ones.
      */
     public void close() {
         Check.that(rule != Rule.PAIRED, "a session ends after the rule PAIRED");
@@ -271,7 +271,7 @@ public final class Outstanding {
     }
 
     /**
-     * Notes that a change which {@link #take} has returned was answered. Its place may be used
+     * Records that a change which {@link #take} has returned was answered. Its slot may be used
      * again. Returns whether the change failed.
      */
     public boolean finish(long sequence) {

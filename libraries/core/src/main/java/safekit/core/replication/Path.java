@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The way from the top of a replicated directory to a file. Paths are ordered as a walk visits
- * them: names in their order, a directory before its content.
+ * The path from the root of a replicated directory to a file. Paths are sorted depth first, a
+ * directory before its contents.
  *
- * @param root the top of the replicated directory
- * @param names the names below it; none for the top itself
+ * @param root the root of the replicated directory
+ * @param names the names below it; none for the root itself
  */
 public record Path(FileId root, List<Name> names) implements Comparable<Path> {
     public Path {

@@ -53,7 +53,7 @@ public final class Receiver {
         return ++received;
     }
 
-    /** Notes that the sender begins a checkpoint, and refuses one that is out of order. */
+    /** Records that the sender begins a checkpoint, and refuses one that is out of order. */
     public void checkpoint(long frameSession, long number, long after) throws Refused {
         bound(frameSession);
         boolean follows =
@@ -87,7 +87,8 @@ public final class Receiver {
     }
 
     /**
-     * Notes that the disk was synced after {@link #checkpointToSync} had returned this checkpoint.
+     * Records that the disk was synced after {@link #checkpointToSync} had returned this
+     * checkpoint.
      */
     public void synced(long number) {
         for (Epoch epoch : epochs) {
@@ -114,7 +115,8 @@ public final class Receiver {
     }
 
     /**
-     * Notes that the change with this number was applied. Changes are applied one after the other.
+     * Records that the change with this number was applied. Changes are applied one after the
+     * other.
      */
     public void applied(long sequence) {
         Check.that(sequence == applied + 1, "operations are applied in order");

@@ -24,7 +24,7 @@ public final class ResyncPlan {
     /** Walk through all replicated files by name, and compare hashes before data is sent. */
     public record Everything() implements Work {}
 
-    /** Make this name stand for the same on the receiver as here. */
+    /** Make this name refer to the same file on the receiver as here. */
     public record OneName(Entry entry) implements Work {}
 
     /** Copy these extents. */
@@ -146,9 +146,9 @@ public final class ResyncPlan {
     public record Moved(FileId file, Entry from, Entry to) {}
 
     /**
-     * What has moved, so that it need not be copied to its new name. The order avoids that a file
-     * takes the place of one that must still be moved, except where names have changed places in a
-     * circle. Only files to which the names of the plan lead are in the list.
+     * The renamed files, which need not be copied to their new names. They are ordered so that no
+     * file replaces one that must still be moved, except in a cycle of renames. Only files whose
+     * old names are in the plan are listed.
      */
     public List<Moved> moved() {
         var pending = new TreeMap<Entry, Moved>();

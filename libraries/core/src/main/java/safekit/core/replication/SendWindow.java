@@ -22,7 +22,7 @@ public final class SendWindow {
         LARGE_WRITES,
         SMALL_CHANGES;
 
-        /** The flow of a change of the application that carries so many bytes. */
+        /** The flow of a change of the application that carries this many bytes. */
         public static Flow ofChange(long bytes) {
             return bytes >= LARGE_WRITE ? LARGE_WRITES : SMALL_CHANGES;
         }

@@ -160,7 +160,8 @@ record AttributeRequests(MountState served, FileRequests files) {
     }
 
     /**
-     * Which attributes the sink is told of: a change of the owner can also take bits from the mode.
+     * Which attributes the sink is notified of: a change of the owner can also take bits from the
+     * mode.
      */
     private static int mask(int valid) {
         return ((valid & MODE) != 0 ? Change.MODE : 0)

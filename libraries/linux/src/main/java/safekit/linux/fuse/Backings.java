@@ -43,7 +43,7 @@ final class Backings {
         device = descriptor;
     }
 
-    /** Notes that the kernel can do passthrough. */
+    /** Records that the kernel can do passthrough. */
     void enable() {
         possible = true;
     }

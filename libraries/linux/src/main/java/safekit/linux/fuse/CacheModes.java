@@ -17,7 +17,7 @@ final class CacheModes {
     private final Map<Long, Mode> modes = new ConcurrentHashMap<>();
     private volatile boolean possible;
 
-    /** Notes that the kernel can map uncached files, as programs expect of every file. */
+    /** Records that the kernel can map uncached files, as programs expect of every file. */
     void enable() {
         possible = true;
     }

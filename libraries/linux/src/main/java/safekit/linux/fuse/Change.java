@@ -3,8 +3,8 @@ package safekit.linux.fuse;
 import java.lang.foreign.MemorySegment;
 
 /**
- * One change of the served tree, as {@link ChangeSink} is told of it. Each worker thread has one
- * and uses it for every request, so a sink copies what it wants to keep. Which fields have a
+ * One change of the served tree, as {@link ChangeSink} is notified of it. Each worker thread has
+ * one and uses it for every request, so a sink copies what it wants to keep. Which fields have a
  * meaning depends on the kind.
  */
 public final class Change {

@@ -21,7 +21,7 @@ public interface ChangeSink {
      * logged durably. For {@link Change.Kind#WRITE} and {@link Change.Kind#SYNC} everything that
      * describes the change is known already, so it may be sent to the secondary now.
      *
-     * @return 0 to go on, else the errno that the application gets instead of the change
+     * @return 0 to continue, else the errno that the application gets instead of the change
      */
     int before(Change change);
 

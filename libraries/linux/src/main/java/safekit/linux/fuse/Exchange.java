@@ -69,8 +69,8 @@ final class Exchange {
     }
 
     /**
-     * Announces that the next system call takes so many bytes of the disk. When only the blocks may
-     * be left that the file system keeps for root, this thread acts as the caller until {@link
+     * Announces that the next system call takes this many bytes of the disk. When only the blocks
+     * may be left that the file system keeps for root, this thread acts as the caller until {@link
      * #endAllocation}, so that an ordinary user cannot use them up.
      */
     void beginAllocation(long bytes) {

@@ -29,7 +29,7 @@ import safekit.linux.sys.Scratch;
 /**
  * Mounts our file system over a directory. What applications do in the directory goes through us to
  * the files below, and a {@link ChangeSink} hears of each change. Nothing in this process may use
- * the directory while it is mounted: a request of ours to ourselves could wait for ever.
+ * the directory while it is mounted: a request of ours to ourselves could wait forever.
  *
  * <p>Thread-safe. Needs root.
  */

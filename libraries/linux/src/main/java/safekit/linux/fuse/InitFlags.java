@@ -5,7 +5,7 @@ package safekit.linux.fuse;
  * 32).
  */
 final class InitFlags {
-    /** SETXATTR has a longer header, which tells what an access list takes from the mode. */
+    /** SETXATTR has a longer header, which tells what an ACL takes from the mode. */
     static final int SETXATTR_EXT = 1 << 29;
 
     /**
@@ -20,9 +20,9 @@ final class InitFlags {
 
     /**
      * The features that we always accept. DONT_MASK and POSIX_ACL belong together: the server
-     * applies the umask, so that inherited access lists work. With EXPLICIT_INVAL_DATA the kernel
-     * keeps its cached pages, for nobody else changes the files. With HANDLE_KILLPRIV_V2 it does
-     * not ask for security.capability before each write.
+     * applies the umask, so that inherited ACLs work. With EXPLICIT_INVAL_DATA the kernel keeps its
+     * cached pages, for nobody else changes the files. With HANDLE_KILLPRIV_V2 it does not ask for
+     * security.capability before each write.
      *
      * <p>Locks are left out, so the kernel manages them itself: only one node has applications that
      * lock. ASYNC_DIO is left out because the kernel then neither syncs an asynchronous direct

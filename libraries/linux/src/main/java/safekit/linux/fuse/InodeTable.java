@@ -38,7 +38,7 @@ final class InodeTable implements AutoCloseable {
     private int count;
     private final Map<Long, Integer> pins = new HashMap<>();
 
-    /** Counts that the kernel is told of this inode once more. A generation has 32 bits. */
+    /** Counts that the kernel is notified of this inode once more. A generation has 32 bits. */
     synchronized void remember(long inode, long generation) {
         long slot = slot(inode);
         if (inode(slot) == 0) {

@@ -10,7 +10,8 @@ import safekit.linux.sys.Files;
  */
 final class OpenFiles {
     /**
-     * So many descriptors are kept for the process itself, whose sockets and files must never fail.
+     * This many descriptors are kept for the process itself, whose sockets and files must never
+     * fail.
      */
     private static final long RESERVED = 500;
 

@@ -6,8 +6,8 @@ import safekit.linux.sys.Memory;
 
 /**
  * An answer that the sink sends whenever it wants, on any thread. It holds a copy of the answer, so
- * the worker can go on with the next request. It comes from a {@link ReplyPool} and returns there
- * when it is sent.
+ * the worker can continue with the next request. It comes from a {@link ReplyPool} and returns
+ * there when it is sent.
  */
 final class PendingReply implements Reply {
     /** The largest answer to a change: that of CREATE. */

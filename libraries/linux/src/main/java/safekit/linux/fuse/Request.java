@@ -29,7 +29,7 @@ final class Request {
         return Memory.intAt(address + 32);
     }
 
-    /** Whether the body has so many bytes. */
+    /** Whether the body has this many bytes. */
     boolean has(int bytes) {
         return length - HEADER_BYTES >= bytes;
     }
@@ -62,7 +62,7 @@ final class Request {
         return Memory.longAt(at(offset, 8));
     }
 
-    /** The address of so many bytes of the body. */
+    /** The address of this many bytes of the body. */
     long at(int offset, int bytes) {
         if (bytes < 0 || offset > length - HEADER_BYTES - bytes) {
             throw new RefusedRequest(

@@ -133,7 +133,7 @@ final class Session {
         }
     }
 
-    /** Whether reading can simply go on: the request was taken back, or a signal came. */
+    /** Whether reading can simply continue: the request was taken back, or a signal came. */
     private static boolean isPassing(int errno) {
         return errno == Errno.ENOENT || errno == Errno.EINTR || errno == Errno.EAGAIN;
     }

@@ -21,7 +21,7 @@ final class UnnamedFiles {
     private final Map<Long, Open> files = new HashMap<>();
     private volatile boolean any;
 
-    /** Notes that a file without a name was made, and is open. */
+    /** Records that a file without a name was made, and is open. */
     synchronized void made(long inode, long generation) {
         var open = new Open(generation);
         open.times = 1;

@@ -20,12 +20,13 @@ import safekit.linux.file.DurableFile;
 import safekit.linux.file.SpaceReserve;
 
 /**
- * Reads and writes the extent logs of a module, in files named {@code log-N}. One of them is open
- * for appending at a time, and what was appended is on the disk. A full disk does no harm: files
- * that are not needed stay as {@code spare-N} for later logs, and a log that cannot grow says
- * "everything" in the room that it keeps for that. A log for which there is no room at all is an
- * empty file, which also means "everything". Writes that need space all the same use the {@link
- * SpaceReserve}. Not thread-safe.
+ * Reads and writes the extent logs of a module, in files named {@code log-N}. One log at a time is
+ * open for appending, and each append is durable. Not thread-safe.
+ *
+ * <p>A full disk does no harm. Obsolete files are kept as {@code spare-N} for later logs, and a log
+ * that cannot grow records "everything may differ" in space that it reserves for this. A log
+ * without any space is an empty file, which has the same meaning. Writes that still need space use
+ * the {@link SpaceReserve}.
  */
 public final class ExtentFiles {
     /** A log with more records than this says "everything" instead. */
@@ -51,7 +52,7 @@ public final class ExtentFiles {
     private int sequence;
     private long end;
 
-    /** The size of the open log's file, with the part that holds no records yet. */
+    /** The size of the open log's file, including the preallocated part. */
     private long room;
 
     public ExtentFiles(Path directory, int extentSize) throws IOException {
@@ -61,7 +62,7 @@ public final class ExtentFiles {
         CopyOnWrite.disable(directory);
         Files.deleteIfExists(replaced());
         for (Path spare : spares()) {
-            // It was copied here, or a full disk has cut it short.
+            // The file was copied here, or truncated by a full disk.
             if (!isOverwritable(spare)) {
                 Files.delete(spare);
             }
@@ -71,7 +72,7 @@ public final class ExtentFiles {
                 Files.write(freeSpareName(), new byte[PIECE]);
             }
         } catch (IOException full) {
-            return; // Whoever begins a log learns it, unless there is room by then.
+            return; // If the disk is still full when a log begins, that is handled then.
         }
     }
 
@@ -123,7 +124,7 @@ public final class ExtentFiles {
     }
 
     /**
-     * Makes a log durable with these facts, whole or not at all, and appends to it from now on.
+     * Atomically creates a durable log with these records, and appends to it from now on.
      *
      * @return what is durable, as for {@link #append}
      */
@@ -171,9 +172,10 @@ public final class ExtentFiles {
     }
 
     /**
-     * Gives a new log its name. An earlier log with that number becomes a spare file, because
-     * blocks that are freed on a full disk go to whatever has filled it. It gets the name of a
-     * spare only when it is durably replaced, so that no crash leaves it with both names.
+     * Renames a new log into place. An earlier log with that number becomes a spare file, because
+     * blocks that are freed on a full disk would be taken by whatever has filled it. It is renamed
+     * to a spare only after it has been durably replaced, so that no crash leaves it with both
+     * names.
      */
     private void publish(Path fresh, int number) throws IOException {
         boolean kept = exists(number) && isWantedAsSpare(file(number)) && link(file(number));
@@ -248,7 +250,7 @@ public final class ExtentFiles {
     }
 
     /**
-     * Whether the log can grow by so many bytes. It cannot when the disk is full. If the disk is
+     * Whether the log can grow by this many bytes. It cannot when the disk is full. If the disk is
      * broken, the next write fails.
      */
     private boolean hasRoom(FileChannel open, int bytes) {

@@ -21,10 +21,10 @@ import safekit.linux.file.DurableFile;
  * Keeps the fine map of a node that serves alone: which blocks of each extent have changed. The map
  * is in memory while the node serves, and in a file from its orderly stop to its next start. That
  * file is deleted before anything changes that is not in it. Without a map whole extents are
- * compared. Guarded by the primary's lock.
+ * compared. Guarded by the sender's lock.
  */
 public final class FineMaps {
-    /** The map covers so many extents: 32 GiB of data, in 1 MiB of memory. */
+    /** The map covers this many extents: 32 GiB of data, in 1 MiB of memory. */
     private static final int EXTENTS_MAX = 8192;
 
     private static final long FILE_MAX = 16 << 20;
@@ -41,18 +41,18 @@ public final class FineMaps {
         file = directory.resolve("fine-map");
     }
 
-    /** The present map; null while this node is not alone. */
+    /** The current map; null while this node is not alone. */
     public @Nullable FineMap map() {
         return map;
     }
 
     /**
-     * Called when a node that serves alone begins a new log. Goes on with the present map, or with
-     * that of the last stop, or begins a new one.
+     * Called when a primary without a secondary begins a new log. Continues the current map, or the
+     * one saved at the last stop, or creates a new one.
      *
-     * @param own the durable generation record, which names the new log already
+     * @param own the durable generation record, which already refers to the new log
      * @param log the new log
-     * @param older what the other logs say up to now
+     * @param older the contents of the other logs
      */
     public void begin(GenerationRecord own, int log, Extents older) throws IOException {
         FineMap next = map == null ? saved(own, log) : map;
@@ -74,7 +74,7 @@ public final class FineMaps {
         }
     }
 
-    /** Whether the logs of this generation record say all that differs. */
+    /** Whether the logs of this generation record cover all differences. */
     private static boolean holds(GenerationRecord own) {
         return own.logValid()
                 && own.consistent()
@@ -92,7 +92,7 @@ public final class FineMaps {
         return new FineMapFile.Belonging(own.id(), logs);
     }
 
-    /** Notes that these bytes change. */
+    /** Records that these bytes change. */
     public void written(long number, int generation, long offset, long length) {
         FineMap now = map;
         if (now != null) {

@@ -14,14 +14,16 @@ import safekit.core.replication.FileId;
 import safekit.replication.tree.TreeAccess;
 
 /**
- * Finds all names of a file that has several, when one of them is in doubt: it may mean another
- * file on the other node. The logs say that this name has changed, but not where the others are.
- * Only all names together say which file of the secondary is meant. The number of links of the file
- * proves that no name is missing. One object does one search. It looks at the names in doubt first,
- * and at all other names only if some are missing.
+ * Finds all hard links of a file when one of them is <em>doubtful</em>, which means that it may
+ * refer to another file on the peer. The logs record that this name has changed, but not where the
+ * other links are, and all of them are needed to identify the file on the secondary. The link count
+ * proves that none is missing.
+ *
+ * <p>Each object runs one search. It examines the doubtful names first, and the rest of the tree
+ * only if links are still missing.
  */
 public final class HardLinks {
-    /** So many names may be looked at while all changes wait. */
+    /** The most names to examine while the application's changes are blocked. */
     public static final long FEW = 10_000;
 
     /** With more names than this, everything is compared instead. */
@@ -46,11 +48,12 @@ public final class HardLinks {
     }
 
     /**
-     * Finds all names of each file that has several and is in {@code changed}, or has a name at or
+     * Finds all names of each hard-linked file that is in {@code changed}, or has a name at or
      * below one in {@code doubtful}.
      *
-     * @param most names that may be looked at
-     * @return empty when not all names are found: some are not replicated, or there are too many
+     * @param most the maximum number of names to examine
+     * @return empty if some names were not found, because they are excluded or the limit was
+     *     reached
      */
     public static Optional<Collection<Names>> of(
             TreeAccess tree, Set<Entry> doubtful, Collection<FileId> changed, long most)
@@ -91,7 +94,7 @@ public final class HardLinks {
                     _ -> true,
                     name -> {
                         var entry = new Entry(directory, name);
-                        if (!doubtful.contains(entry)) { // Each name is looked at once.
+                        if (!doubtful.contains(entry)) { // Each name is examined once.
                             inDoubt(entry);
                         }
                         return !tooMany();
@@ -119,7 +122,7 @@ public final class HardLinks {
         }
     }
 
-    /** Looks at all names that were not looked at yet. */
+    /** Examines all names that were not examined yet. */
     private void elsewhere() throws IOException {
         var numbers = new java.util.HashSet<Long>();
         files.keySet().forEach(file -> numbers.add(file.number()));

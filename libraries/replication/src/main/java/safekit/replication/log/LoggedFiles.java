@@ -18,13 +18,13 @@ import safekit.replication.tree.FilePaths;
 import safekit.replication.tree.TreeAccess;
 
 /**
- * Finds the paths of the files that a log names, because the other node knows files only by their
+ * Finds the paths of the files that a log lists, because the other node knows files only by their
  * paths.
  */
 public final class LoggedFiles {
     private LoggedFiles() {}
 
-    /** All files and directories that the log names. */
+    /** All files and directories that the log lists. */
     public static Collection<FileId> of(Extents log) {
         var files = new TreeSet<FileId>(log.attributes());
         log.data().forEach(extent -> files.add(extent.file()));
@@ -36,10 +36,9 @@ public final class LoggedFiles {
     }
 
     /**
-     * Lets the kernel find a name of a file. After a start of the machine it may know the file only
-     * by its handle. If the path from the log leads elsewhere, all names are searched. That can
-     * take long in a large tree, so it is done before taking the lock under which the path is
-     * needed.
+     * Loads a name of the file into the kernel's cache; after a reboot, the kernel may know the
+     * file only by its handle. If the logged path leads elsewhere, the whole tree is searched. That
+     * can be slow, so call this before taking the lock under which the path is needed.
      */
     public static void place(TreeAccess tree, FileId file, Optional<Path> way) throws IOException {
         if (way.isPresent()) {
@@ -49,11 +48,10 @@ public final class LoggedFiles {
     }
 
     /**
-     * Completes this node's log for the other node, or returns "everything" when that is not
-     * possible. Usually a file is where the log says. If the disk has lost a rename or a removal,
-     * the file has another name here. That name is added, and the other node looks at it and at all
-     * below it. Of a file with several names all are added, also when the file is new and the log
-     * says nothing of it.
+     * Completes this node's log for the peer, or returns "everything" if that is not possible.
+     * Usually a file is at its logged path. If the disk has lost a rename or a removal, the file
+     * has another name here; that name is added, and the peer examines it and everything below it.
+     * All names of a hard-linked file are added, even if the file is new and not in the log.
      */
     public static Extents told(TreeAccess tree, Extents log) throws IOException {
         Collection<FileId> all = of(log);
@@ -108,7 +106,7 @@ public final class LoggedFiles {
         return facts;
     }
 
-    /** The files that these names mean on this node. */
+    /** The files to which these names refer on this node. */
     private static Set<FileId> behind(TreeAccess tree, Collection<Entry> names) throws IOException {
         var files = new TreeSet<FileId>();
         for (Entry entry : names) {

@@ -1,5 +1,5 @@
 /**
- * Extent logs and fine maps as files, and how files that a log names are told to the other node,
- * which knows them by their names only.
+ * Stores extent logs and fine maps in files, and resolves logged files to paths, because the peer
+ * does not know this node's file ids.
  */
 package safekit.replication.log;

@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 import safekit.linux.fuse.Reply;
 
 /**
- * Collects answers to programs while a thread holds the sender's lock, so that it can send them
- * without the lock. Each thread uses its object again and again, so that an answer allocates
- * nothing. Not thread-safe.
+ * Collects replies to the application while a thread holds the sender's lock, so that it can send
+ * them after unlocking. Each thread reuses its batch, so a reply allocates nothing. Not
+ * thread-safe.
  */
 public final class Answers {
     private @Nullable Reply[] replies = new Reply[8];

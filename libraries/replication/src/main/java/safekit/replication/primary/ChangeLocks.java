@@ -8,13 +8,12 @@ import safekit.core.replication.FileId;
 import safekit.linux.fuse.Change;
 
 /**
- * Makes the application's changes wait while a copy reads the same data or names, and the copy wait
- * for changes under way. While a copy reads a part of a file and sends it, no change of that part
- * begins. Otherwise older data could follow a newer write in the stream. Guarded by the primary's
- * lock.
+ * Mutual exclusion between the application's changes and a resync that reads the same data or
+ * names. While a resync reads and sends a range of a file, no change of that range begins;
+ * otherwise older data could follow a newer write in the stream. Guarded by the sender's lock.
  */
 public final class ChangeLocks {
-    /** A change that is being made. One object for each worker of the file system, reused. */
+    /** A change in progress. Each FUSE worker reuses one object. */
     static final class One {
         Change.Kind kind = Change.Kind.WRITE;
         FileId file = FileId.root(0);
@@ -35,7 +34,7 @@ public final class ChangeLocks {
         /** Whether the operation with that number was a write with data. */
         boolean travelled;
 
-        /** The file whose last name goes away. */
+        /** The file that loses its last name. */
         @Nullable FileId victim;
 
         /**
@@ -52,7 +51,7 @@ public final class ChangeLocks {
         private One() {}
     }
 
-    /** What must not change while a copy reads it: a part of a file, or all names. */
+    /** What must not change while a resync reads it: a range of a file, or all names. */
     public record Hold(@Nullable FileId file, long from, long to) {
         /** All names of all directories. */
         public static Hold names() {
@@ -115,7 +114,7 @@ public final class ChangeLocks {
         one.flight = null;
     }
 
-    /** From now on no change begins that the hold excludes. */
+    /** Blocks new changes that conflict with the hold. */
     public void hold(Hold hold) {
         holds.add(hold);
     }
@@ -124,7 +123,7 @@ public final class ChangeLocks {
         holds.remove(hold);
     }
 
-    /** Whether no change is being made that the hold excludes. */
+    /** Whether no change in progress conflicts with the hold. */
     public boolean still(Hold hold) {
         if (hold.file == null) {
             return namesActive == 0;

@@ -13,11 +13,14 @@ import safekit.replication.log.FineMaps;
 import safekit.replication.settings.ReplicationSettings;
 
 /**
- * Writes the extent log, and knows what is in it. When several threads wait for their records, one
- * of them writes for all, without the primary's lock. Everything else is guarded by that lock.
+ * Writes the extent log, and tracks its contents. When several threads wait for their records, one
+ * of them writes for all (group commit), without the sender's lock. Everything else is guarded by
+ * that lock.
  */
 public final class ChangeLog {
-    /** With so many extents in one log (16 GiB of data) the next checkpoint should come sooner. */
+    /**
+     * With this many extents in one log (16 GiB of data) the next checkpoint should come sooner.
+     */
     private static final int MANY = 4096;
 
     private final ExtentFiles files;
@@ -36,7 +39,7 @@ public final class ChangeLog {
     /**
      * Opens the log of a module.
      *
-     * @param grown told when a log names many extents
+     * @param grown called when a log lists many extents
      */
     public static ChangeLog of(
             ReplicationSettings settings, Consumer<String> failure, Runnable grown)
@@ -67,8 +70,8 @@ public final class ChangeLog {
     }
 
     /**
-     * Runs the action with the primary's lock. An error of the disk is not thrown: {@code failure}
-     * is told.
+     * Runs the action with the sender's lock. An I/O error is passed to {@code failure}, not
+     * thrown.
      */
     public void act(Sender sender, Act act) {
         sender.locked(
@@ -171,9 +174,9 @@ public final class ChangeLog {
     }
 
     /**
-     * Called when this node becomes secondary. From now on nothing is logged, and a new file may
-     * get a name to which the log does not lead. So the log must not be continued later, not even
-     * when the next one has the same number.
+     * Called when this node becomes secondary. Nothing is logged from now on, so a new file may get
+     * a path that the log lacks. The log must therefore never be continued, even if the next one
+     * has the same number.
      */
     public void follow() throws IOException {
         tracker = new ExtentTracker(extentSize, ExtentFiles.FACTS_MAX, 0);
@@ -181,8 +184,8 @@ public final class ChangeLog {
     }
 
     /**
-     * Begins to write to the log with this number. That ends a failure of the log before, on which
-     * the generation record does not rely any more.
+     * Switches to the log with this number. That clears a failure of the previous log, on which the
+     * generation record no longer relies.
      */
     public void track(int log, GenerationRecord own, Sender sender) throws IOException {
         while (writing) {
@@ -233,8 +236,8 @@ public final class ChangeLog {
     }
 
     /**
-     * Adds the records of {@code more} to {@code all}. All together may not be more than one log
-     * may have, because 24 full logs would not fit into the memory.
+     * Adds the records of {@code more} to {@code all}. The total is limited to the size of one log,
+     * because 24 full logs would not fit into memory.
      */
     private static void add(Extents all, Extents more) {
         all.addAll(more);
@@ -253,7 +256,10 @@ public final class ChangeLog {
         return all;
     }
 
-    /** All that this node may have changed by itself, as the logs of this generation record say. */
+    /**
+     * Everything that this node may have changed alone, according to the logs of this generation
+     * record.
+     */
     public Extents changed(GenerationRecord own) throws IOException {
         Extents all = union(own.logs().changes());
         all.addAll(union(own.logs().activity()));

@@ -63,7 +63,9 @@ record ChangeRecords(TreeAccess tree) {
             }
             case LINK -> {
                 name(facts, changed.entry(), tracker);
-                if (tree.path(file).isEmpty()) { // Its first name: what was written belongs to it.
+                if (tree.path(file)
+                        .isEmpty()) { // The file gets its first name, under which its earlier
+                                      // writes are found.
                     facts.add(new LogRecord.Node(file, changed.entry()));
                 }
             }
@@ -95,8 +97,8 @@ record ChangeRecords(TreeAccess tree) {
     private void moved(
             List<LogRecord> facts, @Nullable FileId file, Entry to, ExtentTracker tracker)
             throws IOException {
-        // What moves with a fresh file is found by what the log names, unless a way leads through
-        // it.
+        // A fresh file is found below its logged name, so it needs a record only if a logged path
+        // leads through it.
         if (file != null && (!tracker.fresh(file) || tracker.leadsTo(file))) {
             way(facts, to.parent(), tracker);
             facts.add(new LogRecord.Node(file, to));
@@ -117,7 +119,7 @@ record ChangeRecords(TreeAccess tree) {
      * when the log has the path already, or the file has no name.
      */
     private void way(List<LogRecord> facts, FileId file, ExtentTracker tracker) throws IOException {
-        if (!tracker.leadsTo(file)) { // Each move is logged, so a way that is known leads there.
+        if (!tracker.leadsTo(file)) { // Every rename is logged, so a logged path is still valid.
             facts.addAll(LoggedFiles.way(tree, file));
         }
     }

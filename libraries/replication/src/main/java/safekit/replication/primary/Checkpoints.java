@@ -59,10 +59,9 @@ public final class Checkpoints {
     }
 
     /**
-     * Puts the checkpoint into the stream. Returns false when the session has ended. First this
-     * waits for the changes that were being made when the checkpoint was asked for. They are in the
-     * log that will be deleted, and a change of names gets its number in the stream only at its
-     * end.
+     * Puts the checkpoint into the stream, or returns false if the session has ended. First waits
+     * for the changes that were in progress when the checkpoint was requested: they are in the log
+     * that will be deleted, and a change of names gets its sequence number only when it ends.
      */
     public boolean mark(Sender sender, Wanted wanted) {
         sender.lock.lock();

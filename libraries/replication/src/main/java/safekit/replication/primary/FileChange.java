@@ -61,7 +61,7 @@ record FileChange(int directory, Change change, TreeAccess tree) {
         return change.kind == Change.Kind.WRITE ? change.offset : 0;
     }
 
-    /** The byte behind the last one that the change touches. */
+    /** The end of the changed range, exclusive. */
     long to() {
         return change.kind == Change.Kind.WRITE ? change.offset + change.length : Long.MAX_VALUE;
     }

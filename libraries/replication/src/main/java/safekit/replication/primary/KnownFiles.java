@@ -17,10 +17,10 @@ import safekit.replication.stream.Encoding;
 import safekit.replication.tree.TreeAccess;
 
 /**
- * Remembers which files the secondary can find by the primary's ids, and introduces the others:
- * tells the secondary which file an id means, because operations name files by these ids. Usually a
- * file is introduced by its name, which means the same file on both nodes. During a resync it may
- * not, and then the secondary first makes the name mean this file. Guarded by the sender's lock.
+ * Tracks which of the primary's file ids the secondary knows, because operations refer to files by
+ * these ids. To <em>introduce</em> a file is to send its id together with its name. Normally a name
+ * refers to the same file on both nodes. During a resync it may not, and then the secondary first
+ * creates or replaces the file. Guarded by the sender's lock.
  */
 public final class KnownFiles {
     /** The result of trying to introduce a file to the secondary. */
@@ -28,10 +28,7 @@ public final class KnownFiles {
         KNOWN,
         /** The file has no name any more. */
         NAMELESS,
-        /**
-         * Too many operations are in flight. After some have ended, everything must be looked at
-         * again.
-         */
+        /** Too many operations are in flight. After waiting, the caller must repeat its lookups. */
         NO_ROOM
     }
 
@@ -69,21 +66,24 @@ public final class KnownFiles {
         mixed.clear();
     }
 
-    /** Says which names may mean other files on the secondary: these and all below them. */
+    /**
+     * Sets the names that may refer to other files on the secondary, including everything below
+     * them.
+     */
     public void doubt(Predicate<Entry> names) {
         doubtful = names;
         everything = false;
     }
 
     /**
-     * Whether each name may mean another file on the secondary. Then each file that is introduced
-     * is also copied. Only then may the secondary forget a file that still exists.
+     * Whether any name may refer to another file on the secondary, so that every introduced file is
+     * also copied. Only then may the secondary forget a file that still exists.
      */
     boolean everythingInDoubt() {
         return everything;
     }
 
-    /** Notes that all names mean the same files on both nodes from now on. */
+    /** Ends the resync: all names now refer to the same files on both nodes. */
     public void strict() {
         lenient = false;
         everything = false;
@@ -108,7 +108,7 @@ public final class KnownFiles {
         return file.isRoot() || files.contains(file);
     }
 
-    /** Notes that the secondary knows this file, by what was just sent. */
+    /** Records that the operation just sent has made this file known to the secondary. */
     void add(FileId file) {
         files.add(file);
     }
@@ -119,7 +119,7 @@ public final class KnownFiles {
 
     /**
      * Introduces a file and the directories on its path. Returns false when it has no name or the
-     * session is over. This may wait, so call it only while no name on the path can change.
+     * session has ended. This may wait, so call it only while no name on the path can change.
      */
     public boolean introduce(FileId file) throws IOException {
         Way way = introduceNow(file);
@@ -200,8 +200,8 @@ public final class KnownFiles {
     }
 
     /**
-     * Makes this name mean this file on the secondary, during a resync. The content of the file
-     * there may still be anything.
+     * During a resync, makes this name refer to this file on the secondary. Its content there may
+     * still differ.
      */
     public void ensure(Entry entry, TreeAccess.Node node) throws IOException {
         int single = Operation.Listing.SINGLE;
@@ -214,14 +214,16 @@ public final class KnownFiles {
     }
 
     /**
-     * Notes that a listing has introduced this file, and sends the target and extended attributes
+     * Records that a listing has introduced this file, and sends the target and extended attributes
      * of a symbolic link. Returns whether the secondary did not know the file before.
      */
     public boolean ensured(Entry entry, TreeAccess.Node node) throws IOException {
         if (node.symlink()) {
             sender.internal(created(entry, node));
             List<Operation.ExtendedAttribute> extended = tree.extended(node.id());
-            if (!extended.isEmpty()) { // One that the receiver has was given none.
+            if (!extended
+                    .isEmpty()) { // The secondary has cleared the attributes of a link that it
+                                  // already had.
                 sender.internal(new Operation.Extended(node.id(), extended));
             }
         }
@@ -231,20 +233,19 @@ public final class KnownFiles {
         return files.add(node.id());
     }
 
-    /** Sets who is told of new names: the listing of the directory that is being sent. */
+    /** Sets the listener for new names, which is the directory listing in progress. */
     public void lists(Consumer<Entry> now) {
         listing = now;
     }
 
     /**
-     * Tells the listing that is being sent of a new name, which the secondary learns from the
-     * stream.
+     * Notifies the listing in progress of a new name, which the secondary learns from the stream.
      */
     void named(Entry entry) {
         listing.accept(entry);
     }
 
-    /** The operation that makes a file of this kind. */
+    /** The operation that creates a file of this kind. */
     Operation.Create created(Entry entry, TreeAccess.Node node) throws IOException {
         Attributes parent = tree.stat(entry.parent()).attributes();
         return new Operation.Create(

@@ -13,10 +13,10 @@ import safekit.linux.fuse.Reply;
 /**
  * Holds back the reply to each change of a program until {@link Outstanding} releases it: in a
  * pair, when this node has made the change and, unless it is answered early, the secondary has
- * confirmed it. The reply to an fsync waits for the early changes. Guarded by the primary's lock.
+ * confirmed it. The reply to an fsync waits for the early changes. Guarded by the sender's lock.
  */
 public final class OperationsInFlight {
-    /** At most so many operations are in flight. */
+    /** At most this many operations are in flight. */
     static final int CAPACITY = 4096;
 
     private final Outstanding outstanding = new Outstanding(CAPACITY);
@@ -28,10 +28,8 @@ public final class OperationsInFlight {
     private record WaitingSync(long barrier, long begun, Reply reply) {}
 
     /**
-     * Begins with no operation in flight.
-     *
-     * @param clock nanoseconds
-     * @param latencies where it is recorded how long what travelled took
+     * @param clock in nanoseconds
+     * @param latencies records the latency of replicated operations
      */
     OperationsInFlight(LongSupplier clock, Latencies latencies) {
         this.clock = clock;

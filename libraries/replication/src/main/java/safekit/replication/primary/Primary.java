@@ -36,7 +36,7 @@ public final class Primary {
 
     private final ReplicationSettings settings;
 
-    /** A change that cannot begin for so long fails. */
+    /** A change that cannot begin within this time fails. */
     private final long patienceNanos;
 
     private final Runnable diverged;
@@ -44,9 +44,9 @@ public final class Primary {
     private boolean draining;
 
     /**
-     * Prepares the replication of changes, which begins when a mount uses {@link #sink}.
+     * Replication begins when a mount uses {@link #sink}.
      *
-     * @param diverged told when the secondary cannot be given what was done here
+     * @param diverged called when a local change cannot be replicated
      */
     public Primary(
             TreeAccess tree,
@@ -65,14 +65,14 @@ public final class Primary {
     }
 
     /**
-     * Sets who is told when this node's disk refuses a change that the secondary could make. Called
-     * once.
+     * Sets the callback for when the local disk rejects a change that the secondary could apply.
+     * Called once.
      */
     public void whenDiskIsDoubted(Runnable told) {
         diskDoubted = told;
     }
 
-    /** The sink to which the mount of this directory tells its changes. */
+    /** The sink to which the mount of this directory reports its changes. */
     public ChangeSink sink(int directory) {
         return new PrimarySink(this, directory, tree);
     }
@@ -150,13 +150,14 @@ public final class Primary {
                 return refusal;
             }
             boolean throttled = sender.throttles(changed.change());
-            if (throttled) { // Only while the secondary answers, so it is no reason to fail.
+            if (throttled) { // Throttling means that the secondary responds, so restart the
+                             // timeout.
                 deadline = System.nanoTime() + patienceNanos;
             }
             boolean room = !throttled && !sender.congested();
             boolean now = room && !held(changed) && ready(changed) && !log.broken();
             if (now && logged(changed)) {
-                continue; // Time passed: all has to be looked at again.
+                continue; // The lock was released, so check everything again.
             }
             if (now && introduced(changed)) {
                 return 0;
@@ -201,9 +202,9 @@ public final class Primary {
     }
 
     /**
-     * Whether the receiver must know the file before the change is made: by its old name when it
-     * gets another one. A name that moves is the same on both sides, but not in a mixture. The
-     * files of an exchange must be known because their times follow.
+     * Whether the secondary must know the file before the change is made; a file that gets another
+     * name is introduced by its old one. A rename needs this only during a resync, when the name
+     * may refer to another file there, or for an exchange, because the times of both files follow.
      */
     private boolean changesKnown(Change change) {
         Change.Kind kind = change.kind;
@@ -268,7 +269,7 @@ public final class Primary {
     }
 
     private @Nullable FileId victim(FileChange changed) {
-        // The receiver may have no other name of it yet, or never: then it is introduced again.
+        // The secondary may lack the file's other names, so it must be introduced again.
         boolean unsure =
                 sender.known.everythingInDoubt() || (tree.hidesNames() && !sender.known.lenient());
         boolean only = changed.change().last || unsure;
@@ -328,7 +329,8 @@ public final class Primary {
     }
 
     private void ended(FileChange changed, ChangeLocks.One one, int errno, Reply reply) {
-        if (one.travelled) { // Not earlier: a tick would have sent the time from before the write.
+        if (one.travelled) { // Only now, or a tick could send the modification time from before the
+                             // write.
             sender.touch(one.file);
         }
         if (errno == 0) {
@@ -337,7 +339,7 @@ public final class Primary {
             diskDoubted.run();
         }
         boolean begun = one.sequence != 0;
-        if (begun) { // Before it is repaired: that may wait until this one is over.
+        if (begun) { // Before the repair below, which may wait for this operation to complete.
             done(changed, one, reply);
         }
         try {
@@ -354,7 +356,7 @@ public final class Primary {
         }
     }
 
-    /** Notes that a file is new. Changes of a new file need no records in the log. */
+    /** Records that a file is new. Changes of a new file need no records in the log. */
     private void made(FileChange changed) {
         switch (changed.change().kind) {
             case CREATE, MKDIR, MKNOD, SYMLINK ->
@@ -387,7 +389,7 @@ public final class Primary {
      */
     private void failed(FileChange changed, ChangeLocks.One one) throws IOException {
         if (changed.change().kind == Change.Kind.ALLOCATE) {
-            sender.touch(one.file); // It was made longer and shorter again.
+            sender.touch(one.file); // The file may have been extended and truncated again.
         }
         if (changed.change().kind == Change.Kind.RENAME) {
             translation.touchParents(changed); // ext4 makes a whiteout before it refuses.

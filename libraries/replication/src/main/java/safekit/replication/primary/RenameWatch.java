@@ -6,24 +6,22 @@ import safekit.core.replication.Entry;
 import safekit.replication.tree.TreeAccess;
 
 /**
- * Notices when a directory, or a file with several names, gets another name while somebody looks
- * for all names of a file. What was found is then wrong. Guarded by the sender's lock.
+ * Detects when a directory or a hard-linked file gains or loses a name during a search for hard
+ * links, which invalidates the result. Guarded by the sender's lock.
  */
 public final class RenameWatch {
     private boolean watched;
     private boolean seen;
 
-    /**
-     * Begins to watch. The search may begin when the changes that are being made now have ended.
-     */
+    /** Begins to watch. The search may begin when the changes in progress have ended. */
     public void watch() {
         watched = true;
         seen = false;
     }
 
     /**
-     * Ends the watch. Returns whether no directory or file with several names has gained or lost a
-     * name meanwhile.
+     * Ends the watch. Returns whether no directory or hard-linked file has gained or lost a name
+     * meanwhile.
      */
     public boolean none() {
         boolean none = watched && !seen;

@@ -28,9 +28,9 @@ import safekit.replication.stream.Traffic;
 import safekit.replication.tree.TreeAccess;
 
 /**
- * Puts everything that the primary sends into one order: the application's changes and what a
- * resync copies. {@link #lock} guards all that belongs to it, and is never held during a network
- * call. {@link #changed} wakes those who wait for a condition.
+ * Serializes everything that the primary sends: the application's changes and the data of a resync.
+ * {@link #lock} guards all related state, and is never held during a network call. {@link #changed}
+ * is signalled when that state changes.
  */
 public final class Sender {
     public final ReentrantLock lock = new ReentrantLock();
@@ -72,7 +72,10 @@ public final class Sender {
         flight.outstanding().rule(Outstanding.Rule.NOTHING);
     }
 
-    /** Runs the action with the lock. Then sends the answers that became possible. */
+    /**
+     * Runs the action with the lock, wakes all waiting threads, and sends the replies that have
+     * become ready.
+     */
     public void locked(Runnable action) {
         var answers = new Answers();
         lock.lock();
@@ -130,7 +133,7 @@ public final class Sender {
      * Waits until {@link #changed} is signalled, for at most a second. Returns false after the
      * deadline, a time of System.nanoTime.
      */
-    // The callers loop: each looks at its own condition.
+    // The callers loop: each examines its own condition.
     @SuppressWarnings("WaitNotInLoop")
     public boolean await(long deadline) {
         long left = deadline - System.nanoTime();
@@ -217,16 +220,14 @@ public final class Sender {
     }
 
     /**
-     * Whether a copy should wait, so that half of the room for operations in flight stays free for
-     * the application.
+     * Whether a resync should wait, to leave half of the slots for operations in flight to the
+     * application.
      */
     public boolean busy() {
         return congested() || !room(OperationsInFlight.CAPACITY / 2) || (forwards && linkBusy());
     }
 
-    /**
-     * Holds new changes back, or lets them go on. A copy needs a moment in which nothing changes.
-     */
+    /** Blocks or unblocks new changes. A resync needs a moment without changes to begin. */
     public void quiescing(boolean on) {
         quiescing = on;
         changed.signalAll();
@@ -234,7 +235,7 @@ public final class Sender {
 
     /**
      * Begins a session: from now on every change is sent to the secondary. Without a link, changes
-     * wait until the session is over.
+     * wait until the session has ended.
      */
     public void open(
             long newSession, @Nullable Link to, boolean leniently, Consumer<FileId> newlyKnown) {
@@ -324,7 +325,7 @@ public final class Sender {
     }
 
     /**
-     * Puts a write into the stream under the number that {@link #begin} gave, with the present
+     * Puts a write into the stream under the number that {@link #begin} gave, with the current
      * time; {@link #flush} must follow.
      */
     void travel(long sequence, FileId file, long offset, MemorySegment data, int length) {
@@ -415,12 +416,12 @@ public final class Sender {
         }
     }
 
-    /** Whether so many operations can begin without waiting. */
+    /** Whether this many operations can begin without waiting. */
     boolean room(int operations) {
         return !forwards || flight.outstanding().room() >= operations;
     }
 
-    /** Waits until so many operations can begin; false when the session is over. */
+    /** Waits until this many operations can begin; false when the session has ended. */
     public boolean awaitRoom(int operations) {
         OperationsInFlight now = flight;
         while (forwards && now == flight && !room(operations)) {
@@ -431,8 +432,8 @@ public final class Sender {
     }
 
     /**
-     * Answers that became possible during a call of {@link #internal}. Whoever releases the lock
-     * sends them.
+     * Replies that became ready during {@link #internal}. The thread that releases the lock sends
+     * them.
      */
     private final Answers late = new Answers();
 
@@ -449,7 +450,7 @@ public final class Sender {
 
     // ---- times
 
-    /** Notes that this file may have another modification time on the secondary. */
+    /** Records that this file may have another modification time on the secondary. */
     void touch(FileId file) {
         if (forwards) {
             touched.add(file);

@@ -13,7 +13,7 @@ import safekit.replication.tree.TreeAccess;
 
 /**
  * Turns a change that was made here into an operation for the secondary. Files that the operation
- * names are introduced before it. The caller holds the primary's lock. Introducing may wait, so the
+ * names are introduced before it. The caller holds the sender's lock. Introducing may wait, so the
  * session may be over after each call.
  */
 public record Translation(TreeAccess tree, Sender sender) {
@@ -25,8 +25,8 @@ public record Translation(TreeAccess tree, Sender sender) {
     private static final int WHITEOUT = 4;
 
     /**
-     * The operation for a change. Fails when nobody knows how much of the change was made. Then the
-     * file or name in the log is copied again.
+     * The operation for a change. Fails if the change was made only in part; the logged file or
+     * name is then copied by the next resync.
      */
     Operation of(FileChange changed, ChangeLocks.One one) throws IOException {
         if (changed.change().uncertain) {
@@ -140,7 +140,7 @@ public record Translation(TreeAccess tree, Sender sender) {
             case 0 -> Operation.Rename.How.REPLACE;
             case EXCHANGE -> Operation.Rename.How.EXCHANGE;
             case NO_REPLACE -> Operation.Rename.How.NO_REPLACE;
-            // Nothing had the new name, so nothing is replaced with or without the other flag.
+            // The new name did not exist, so RENAME_NOREPLACE makes no difference.
             default -> Operation.Rename.How.WHITEOUT;
         };
     }
@@ -177,14 +177,14 @@ public record Translation(TreeAccess tree, Sender sender) {
         }
         Optional<TreeAccess.Node> left = tree.find(victim);
         if (left.isPresent() && !left.get().directory() && sender.known.introduce(victim)) {
-            sender.touch(victim); // In vain while it was not known.
+            sender.touch(victim); // Its times could not be sent while it was unknown.
         }
     }
 
     /**
-     * Sends the extended attributes of a new file during a resync. It inherits access lists from
-     * its directory, which may still have others on the secondary. This does not wait, because the
-     * operation before it is not over.
+     * Sends the extended attributes of a new file during a resync. The file inherits ACLs from its
+     * directory, whose ACLs may still differ on the secondary. This must not wait, because the
+     * preceding operation has not completed.
      */
     private void followMade(FileChange changed) throws IOException {
         switch (changed.change().kind) {
@@ -222,7 +222,9 @@ public record Translation(TreeAccess tree, Sender sender) {
         node.ifPresent(left -> sender.touch(left.id()));
     }
 
-    /** Notes that the times of the directories must be sent, because they may change once more. */
+    /**
+     * Records that the times of the directories must be sent, because they may change once more.
+     */
     void touchParents(FileChange changed) {
         Change.Kind kind = changed.change().kind;
         if (ChangeLocks.ofNames(kind) && kind != Change.Kind.TMPFILE) {

@@ -6,12 +6,12 @@ import safekit.core.diagnostics.message.LogLine;
 import safekit.core.replication.quarantine.ManifestLine;
 
 /**
- * Says that a node's own changes must be saved before a resync overwrites them, and where.
+ * Requests that a node's own changes be saved before a resync overwrites them.
  *
- * @param all quarantines of this module
- * @param heading why, and of which data
+ * @param all the quarantines of this module
+ * @param heading the reason, and the ids of the data
  * @param roots the replicated directories
- * @param tell the module's log
+ * @param tell writes to the module's log
  */
 public record QuarantineOrder(
         Quarantines all,

@@ -67,8 +67,8 @@ public final class QuarantineWriter {
     }
 
     /**
-     * How many bytes of the manifest are whole lines. The last line may be incomplete after a loss
-     * of power.
+     * How many bytes of the manifest are whole lines. The last line may be incomplete after a power
+     * failure.
      */
     private static long wholeLines(Path manifest) throws IOException {
         return Files.exists(manifest)
@@ -96,7 +96,9 @@ public final class QuarantineWriter {
         return lineBytes + contentBytes;
     }
 
-    /** Whether so many more bytes may be saved. The quarantine may take half of the free space. */
+    /**
+     * Whether this many more bytes may be saved. The quarantine may take half of the free space.
+     */
     public boolean hasRoomFor(long bytes) {
         return size() + bytes <= most;
     }

@@ -67,8 +67,8 @@ public record Quarantines(Path directory) {
     }
 
     /**
-     * Whether this quarantine is complete. One that cannot be read is not, for example after a loss
-     * of power before its first line.
+     * Whether this quarantine is complete. One that cannot be read is not, for example after a
+     * power failure before its first line.
      */
     public boolean complete(String id) {
         try {
@@ -78,7 +78,7 @@ public record Quarantines(Path directory) {
         }
     }
 
-    /** Makes an empty quarantine on the disk, and returns its name. */
+    /** Creates an empty quarantine on the disk, and returns its name. */
     String create(long own, Instant now) throws IOException {
         var secret = PosixFilePermissions.fromString("rwx------");
         Files.createDirectories(directory);
@@ -99,7 +99,7 @@ public record Quarantines(Path directory) {
     }
 
     /**
-     * Reads what a quarantine holds. A line that is incomplete after a loss of power is left out.
+     * Reads what a quarantine holds. A line that is incomplete after a power failure is left out.
      */
     public Manifest read(String id) throws IOException {
         String text = Files.readString(manifest(id), StandardCharsets.US_ASCII);
@@ -176,7 +176,7 @@ public record Quarantines(Path directory) {
         }
     }
 
-    /** Deletes a quarantine for ever. */
+    /** Deletes a quarantine forever. */
     public void purge(String id) throws IOException {
         Files.deleteIfExists(acknowledgement(id));
         Files.deleteIfExists(manifest(id));
@@ -184,12 +184,12 @@ public record Quarantines(Path directory) {
         Files.delete(directory.resolve(id));
     }
 
-    /** The path of a saved file as text for people: bytes that are not UTF-8 are replaced. */
+    /** The path of a saved file as text for display: bytes that are not UTF-8 are replaced. */
     public static String path(Manifest manifest, ManifestLine.Kept kept) {
         return path(manifest, kept.directory(), kept.path());
     }
 
-    /** The path of a name that this node had removed and that came back, as text for people. */
+    /** The path of a name that this node had removed and that came back, as text for display. */
     public static String path(Manifest manifest, ManifestLine.Removed name) {
         return path(manifest, name.directory(), name.path());
     }

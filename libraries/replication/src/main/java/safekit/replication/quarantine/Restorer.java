@@ -25,9 +25,8 @@ import safekit.linux.sys.OpenFlags;
 import safekit.linux.sys.Scratch;
 
 /**
- * Writes what a quarantine holds below an empty directory: each file under its full path, with the
- * owner, permissions and time that it had. Of a file that is not kept whole, the bytes that are not
- * kept are a hole.
+ * Restores a quarantine into an empty directory: each file under its full path, with its original
+ * owner, permissions and time. If a file was saved only in part, the missing ranges become holes.
  */
 public final class Restorer {
     private static final int BUFFER = 1 << 20;
@@ -202,7 +201,7 @@ public final class Restorer {
             Files.setAttribute(path, each.getKey(), each.getValue());
         }
         extended(path, one);
-        Files.setAttribute(path, "unix:mode", one.mode()); // An access list has changed it.
+        Files.setAttribute(path, "unix:mode", one.mode()); // Setting an ACL has changed the mode.
         Files.setLastModifiedTime(
                 path,
                 FileTime.from(

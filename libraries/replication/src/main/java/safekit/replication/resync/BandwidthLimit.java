@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Limits how fast a copy sends its data ({@code reiallowedbw}). A copy that had to wait may not
+ * Limits how fast a resync sends its data ({@code reiallowedbw}). A resync that had to wait may not
  * catch up in a burst. Used by the copying thread.
  */
 final class BandwidthLimit {
@@ -16,7 +16,7 @@ final class BandwidthLimit {
     private long freeAt;
 
     /**
-     * Makes a limit that counts from now.
+     * Creates a limit that counts from now.
      *
      * @param bytesPerSecond 0 = no limit
      * @param clock nanoseconds
@@ -41,10 +41,7 @@ final class BandwidthLimit {
         return wait;
     }
 
-    /**
-     * How many bytes to send at once: about a quarter of what may be sent in a second, but not more
-     * than {@code most}.
-     */
+    /** How many bytes to send at once: about a quarter of a second's worth, up to {@code most}. */
     long piece(long most) {
         long quarter = Math.max(SMALLEST, bytesPerSecond / 4 / SMALLEST * SMALLEST);
         return bytesPerSecond == 0 ? most : Math.min(quarter, most);

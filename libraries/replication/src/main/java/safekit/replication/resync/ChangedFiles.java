@@ -17,12 +17,12 @@ import safekit.replication.settings.FileLimit;
 import safekit.replication.tree.TreeAccess;
 
 /**
- * Counts the files and the data that a resync will have to look at, according to the logs. Used by
+ * Counts the files and the data that a resync will have to examine, according to the logs. Used by
  * one thread.
  */
 final class ChangedFiles {
     /**
-     * How many files and bytes a resync has to look at.
+     * How many files and bytes a resync has to examine.
      *
      * @param everything whether the logs do not say what differs
      */
@@ -30,7 +30,7 @@ final class ChangedFiles {
 
     private static final int NAMES = 16_384;
 
-    /** After so many names the thread lets others run, because nobody waits for the answer. */
+    /** The thread pauses after this many names, because the count is not urgent. */
     private static final int TURN = 1000;
 
     private static final long PAUSE_NANOS = 1_000_000;
@@ -42,7 +42,10 @@ final class ChangedFiles {
     private final FileQueue directories = new FileQueue();
     private final FileLimit limit = FileLimit.current();
 
-    /** Whether only files with several names are remembered, because no other comes up twice. */
+    /**
+     * Whether the whole tree is walked. Then only hard-linked files can occur twice, and only they
+     * are remembered.
+     */
     private boolean everything;
 
     /** Files of all types, directories included. */

@@ -22,13 +22,13 @@ import safekit.replication.stream.Encoding;
 import safekit.replication.tree.TreeAccess;
 
 /**
- * Makes the secondary's files the same as the primary's, while the application goes on. One thread
- * goes through the names, directory by directory, and {@link Readers} send the files. Each file
- * that the secondary gets to know during the resync is looked at once. Memory does not grow with
- * the number of files, except for some bytes for each directory that is still to be listed.
+ * Makes the secondary's files equal to the primary's while the application keeps running. One
+ * thread walks the directories, and {@link Readers} send the files. Each file that is introduced
+ * during the resync is examined once. Memory does not grow with the number of files, except for a
+ * few bytes for each directory that is still to be listed.
  */
 final class Copier implements AutoCloseable {
-    /** So many names of one directory are in memory at a time. */
+    /** This many names of one directory are in memory at a time. */
     private static final int NAMES = 16_384;
 
     /**
@@ -36,14 +36,15 @@ final class Copier implements AutoCloseable {
      */
     private static final int PARTS = 8;
 
-    /** So many files that the application's changes have introduced are sent together. */
+    /** The batch size for files that the application's changes have introduced. */
     private static final int TOGETHER = 250;
 
     private static final int WORKS = 16;
 
     /**
-     * The resync stops yielding when the application has given it so many files to look at. Changes
-     * of names can add files without end, and a paced resync might never catch up with them.
+     * The resync stops yielding when the application has given it this many files to examine.
+     * Changes of names can add files without end, and a paced resync might never catch up with
+     * them.
      */
     private static final int MAX_ADDED = 1000;
 
@@ -59,15 +60,18 @@ final class Copier implements AutoCloseable {
     private final FileQueue unseen = new FileQueue();
     private final FileQueue directories = new FileQueue();
 
-    /** Files that were looked at because their name was in doubt. The plan names them once more. */
+    /**
+     * Files that were already examined because their name was doubtful. The plan may list them
+     * again.
+     */
     private final FileSet gone = new FileSet();
 
     /**
-     * Prepares a copy that the calling thread runs. It yields to the application unless {@code
+     * Prepares a resync that the calling thread runs. It yields to the application unless {@code
      * reiallowedbw} sets its rate.
      *
-     * @param trustedUntil seconds of the Unix epoch: of what the receiver has and what did not
-     *     change here since, only the attributes are brought
+     * @param trustedUntil in seconds since 1970: if the secondary has a file that has not changed
+     *     here since then, only its attributes are copied
      */
     Copier(
             Sender sender,
@@ -88,8 +92,7 @@ final class Copier implements AutoCloseable {
     }
 
     /**
-     * Called when the secondary gets to know a file, which must then be looked at. The caller holds
-     * the sender's lock.
+     * Queues a file that was just introduced to the secondary. The caller holds the sender's lock.
      */
     void unseen(FileId file) {
         unseen.add(file);
@@ -124,7 +127,7 @@ final class Copier implements AutoCloseable {
         drain();
     }
 
-    /** Copies what the logs name: first names, then data, then attributes. */
+    /** Copies what the logs list: first names, then data, then attributes. */
     void listed(ResyncPlan plan, Refinement refinement) throws IOException, Cancelled {
         new MovedFiles(sender, tree, pieces, readers, questions).move(plan.moved());
         boolean names = true;
@@ -194,8 +197,8 @@ final class Copier implements AutoCloseable {
     }
 
     /**
-     * Looks at files that the application's changes have introduced. The secondary may have had
-     * them or not.
+     * Examines the files that the application's changes have introduced, which the secondary may or
+     * may not have.
      */
     private void sort() throws IOException, Cancelled {
         for (List<FileId> some = someUnseen(); !some.isEmpty(); some = someUnseen()) {
@@ -298,7 +301,8 @@ final class Copier implements AutoCloseable {
                 () -> {
                     boolean here = sender.known.introduce(entry.parent());
                     if (!here || !tree.stat(entry.parent()).directory()) {
-                        return; // Its own name, or that of what was in its place, is named too.
+                        return; // The plan also has the parent's name, or that of the file it
+                                // replaced.
                     }
                     Optional<TreeAccess.Node> node = tree.lookup(entry.parent(), entry.name());
                     if (node.isPresent()) {

@@ -10,13 +10,13 @@ import safekit.replication.settings.FileLimit;
 import safekit.replication.tree.Causes;
 import safekit.replication.tree.TreeAccess;
 
-/** Counts in the background how much a resync would have to look at. Thread-safe. */
+/** Counts in the background how much a resync would have to examine. Thread-safe. */
 public final class CopyEstimator {
     private final TreeAccess tree;
     private final int extentSize;
 
     /**
-     * The number of the present count. It grows with each new count, and when nobody wants the
+     * The number of the current count. It grows with each new count, and when nobody wants the
      * answer any more.
      */
     private final AtomicLong current = new AtomicLong();
@@ -50,7 +50,7 @@ public final class CopyEstimator {
             if (failed instanceof FileLimit.Exceeded && current.get() == me) {
                 tooMany.accept(failed);
             }
-        } catch (RuntimeException | Error bug) { // Nobody's data depend on a count.
+        } catch (RuntimeException | Error bug) { // No data depends on an estimate.
             result = new CopyEstimate(true, false, 0, 0, "" + bug);
         }
         if (current.get() == me) {

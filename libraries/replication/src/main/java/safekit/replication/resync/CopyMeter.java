@@ -13,8 +13,7 @@ import safekit.replication.settings.CopyProgress;
 import safekit.replication.tree.TreeAccess;
 
 /**
- * Knows how far the present resync is. How much there is to do is counted in the background.
- * Thread-safe.
+ * Tracks the progress of the current resync. The total is counted in the background. Thread-safe.
  */
 final class CopyMeter {
     private final Sender sender;
@@ -34,7 +33,7 @@ final class CopyMeter {
     /**
      * Called when a resync begins.
      *
-     * @param tooMany told if the count finds too many files, long before the copy would
+     * @param tooMany called if the count finds too many files, long before the copy would
      */
     synchronized void begin(Copier copier, ResyncPlan plan, Consumer<IOException> tooMany) {
         work = copier;
@@ -73,7 +72,7 @@ final class CopyMeter {
                         now.seconds());
     }
 
-    /** How far the present resync is, or how far the last one came. */
+    /** How far the current resync is, or how far the last one came. */
     synchronized CopyProgress now() {
         Copier copier = work;
         if (copier == null) {

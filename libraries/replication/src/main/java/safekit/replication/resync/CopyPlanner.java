@@ -26,13 +26,13 @@ import safekit.replication.tree.TreeAccess;
 
 /**
  * Plans a resync from the logs of both nodes. Everything that takes long in a large tree is looked
- * up before, while the application goes on. What changes meanwhile is in the primary's own log.
+ * up before, while the application continues. What changes meanwhile is in the primary's own log.
  */
 final class CopyPlanner {
     /** The secondary's logs, as it has sent them. */
     record Theirs(Extents changes, Extents activity) {}
 
-    /** The plan, and which parts of its extents to look at. */
+    /** The plan, and which parts of its extents to examine. */
     record Planned(ResyncPlan plan, Refinement refinement) {
         boolean everything() {
             return CopyPlanner.everything(plan);
@@ -51,7 +51,7 @@ final class CopyPlanner {
     private Optional<Collection<HardLinks.Names>> links = Optional.empty();
 
     /**
-     * Finds the files that the secondary's logs name. The caller must not hold the sender's lock.
+     * Finds the files that the secondary's logs list. The caller must not hold the sender's lock.
      */
     CopyPlanner(
             Sender sender,
@@ -85,10 +85,10 @@ final class CopyPlanner {
     }
 
     /**
-     * Finds all names of files that have several, and logs what the secondary's log names. The
+     * Searches for hard links, and adds the names in the secondary's log to this node's log. The
      * caller must not hold the sender's lock.
      *
-     * @param deadline of System.nanoTime, for the changes that are being made
+     * @param deadline a System.nanoTime value that limits the wait for changes in progress
      */
     void look(long deadline) throws IOException {
         logTheirs();
@@ -113,10 +113,10 @@ final class CopyPlanner {
     }
 
     /**
-     * Adds the names in the secondary's log to the primary's own log. The secondary makes files
-     * with these names anew. If the copy is interrupted, such files are incomplete, and the
-     * secondary's log may not name them the next time. This is not needed when everything is
-     * copied, because an interrupted copy of everything begins anew.
+     * Adds the names in the secondary's log to the primary's own log. The secondary recreates these
+     * files; if the resync is interrupted, they are incomplete, and the secondary's log may not
+     * list them the next time. A full resync does not need this, because it starts over after an
+     * interruption.
      */
     private void logTheirs() throws IOException {
         if (everything(ResyncPlan.of(copy, NOTHING, NOTHING))) {
@@ -152,10 +152,10 @@ final class CopyPlanner {
 
     /**
      * Makes the plan. The caller holds the sender's lock, nothing changes, and the session is open.
-     * Files with several names are introduced by all of them, so that the secondary does not forget
-     * a file that still has a name.
+     * Hard-linked files are introduced by all of them, so that the secondary does not forget a file
+     * that still has a name.
      *
-     * @param again whether an earlier copy was interrupted
+     * @param again whether an earlier resync was interrupted
      */
     Planned plan(boolean again) throws IOException {
         ResyncPlan plan = possible(fromLogs());
@@ -178,10 +178,7 @@ final class CopyPlanner {
         return plan.work().stream().anyMatch(ResyncPlan.Everything.class::isInstance);
     }
 
-    /**
-     * Returns this plan, or a copy of everything when some names of files with several names were
-     * not found.
-     */
+    /** Returns this plan, or a full resync if some hard links were not found. */
     private ResyncPlan possible(ResyncPlan plan) throws IOException {
         boolean same = sender.moves.none();
         if (everything(plan)) {
@@ -192,7 +189,7 @@ final class CopyPlanner {
             links = HardLinks.of(tree, names, List.of(), HardLinks.FEW);
         }
         if (links.isEmpty()) {
-            // A copy by names that follows an interrupted one would trust what that one has done.
+            // Otherwise an incremental resync after an interruption would trust the partial result.
             log(List.of(new LogRecord.Everything()));
             return ResyncPlan.of(GenerationComparison.Copy.EVERYTHING, NOTHING, NOTHING);
         }
@@ -204,8 +201,8 @@ final class CopyPlanner {
     }
 
     /**
-     * Introduces a file with several names. If one of them is not in doubt, it comes first, and
-     * then the file need not be copied.
+     * Introduces a hard-linked file. If one of them is not in doubt, it comes first, and then the
+     * file need not be copied.
      */
     private void introduce(HardLinks.Names file) throws IOException {
         if (!file.certain().isEmpty()) {

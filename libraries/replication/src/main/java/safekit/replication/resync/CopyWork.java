@@ -44,7 +44,7 @@ final class CopyWork {
         /** Whether the secondary has said that it has the file. */
         boolean present;
 
-        /** The size that the file had when the copy came to it. Known from the first zone on. */
+        /** The size of the file when its copy began. Known from the first zone on. */
         long size;
 
         /** How many zones and questions are not complete. */

@@ -15,10 +15,10 @@ import safekit.replication.primary.Sender;
 import safekit.replication.tree.TreeAccess;
 
 /**
- * Sends the names of a directory to the secondary in order, some at a time. So neither the
- * application nor the heartbeats wait for a large directory, and only some of its names are in
- * memory. Names may change meanwhile: {@link #named} is told new ones, and removed ones are not
- * found. Used by one thread; the fields are guarded by the sender's lock.
+ * Sends the names of a directory to the secondary in sorted batches, so that a large directory
+ * delays neither the application nor the heartbeats, and need not fit into memory. Names may change
+ * meanwhile: {@link #named} adds new ones, and removed ones are skipped. Used by one thread; the
+ * fields are guarded by the sender's lock.
  */
 public final class DirectoryListing {
     private static final int PART = 250;
@@ -28,10 +28,10 @@ public final class DirectoryListing {
         /**
          * Sends one part. The lock is held, and no name changes.
          *
-         * @param from behind this name; null = from the beginning
-         * @param to up to this name; null = to the end
-         * @param names those that are there
-         * @param nodes what they mean
+         * @param from the exclusive start of the range; null for the beginning
+         * @param to the inclusive end of the range; null for the end
+         * @param names the names in the range
+         * @param nodes the files to which they refer
          */
         void part(
                 @Nullable Name from,
@@ -62,9 +62,7 @@ public final class DirectoryListing {
     private boolean over;
 
     /**
-     * Prepares to list this directory.
-     *
-     * @param most names that are held, about
+     * @param most roughly how many names are kept in memory
      */
     public DirectoryListing(
             Sender sender, TreeAccess tree, Pieces pieces, FileId directory, int most) {
@@ -93,7 +91,7 @@ public final class DirectoryListing {
         }
     }
 
-    /** Notes that names behind this one may be missing. */
+    /** Records that names after this one may be missing. */
     private void cut(Name at) {
         Name end = bound;
         bound = end == null || at.compareTo(end) < 0 ? at : end;
@@ -176,7 +174,7 @@ public final class DirectoryListing {
         Name before = last;
         last = taken.isEmpty() ? before : taken.getLast();
         boolean nothing = taken.isEmpty() && !over;
-        // Waits now, so that nothing is answered before it is known what was asked.
+        // Wait for slots now, so that no answer can arrive before its request is registered.
         if (!nothing
                 && sender.awaitRoom(1 + KnownFiles.FOR_LISTED * taken.size())
                 && sender.known.has(directory)) {

@@ -29,7 +29,7 @@ import safekit.replication.tree.Xxh3;
  */
 final class FileCopy {
     /**
-     * At most so much data is in one operation. With its header it fills a buffer of the stream.
+     * At most this much data is in one operation. With its header it fills a buffer of the stream.
      */
     private static final int PIECE = Buffers.USUAL - 4096;
 
@@ -244,7 +244,7 @@ final class FileCopy {
         try (TreeAccess.OpenFile open = tree.open(file, false)) {
             open.read(offset, into);
         } catch (NoSuchFileException gone) {
-            return; // Its last name has just gone; that travels.
+            return; // The file was just deleted, and the deletion is replicated.
         }
     }
 
@@ -390,7 +390,7 @@ final class FileCopy {
      * Sends the file's extended attributes, then its other attributes. The caller holds the lock.
      */
     void attributes(TreeAccess.Node node, List<Operation.ExtendedAttribute> extended) {
-        // Before the mode: an access list changes it.
+        // Before the mode, which setting an ACL changes.
         sender.internal(new Operation.Extended(node.id(), extended));
         sender.internal(
                 new Operation.SetAttributes(

@@ -24,8 +24,7 @@ record MovedFiles(
     private static final long WORTH = 1 << 20;
 
     /**
-     * The secondary is asked about at most so many moved files, because for each one it looks at
-     * all names of a directory.
+     * The most moved files to ask the secondary about, because it lists a whole directory for each.
      */
     private static final int MOST = 256;
 
@@ -48,8 +47,8 @@ record MovedFiles(
     }
 
     /**
-     * Whether renaming is worth while. It never is for a file with several names, which are all
-     * compared together.
+     * Whether a rename is worthwhile. It never is for a hard-linked file, whose names are compared
+     * together.
      */
     private boolean worth(ResyncPlan.Moved moved) throws IOException {
         Optional<TreeAccess.Node> node = tree.lookup(moved.to().parent(), moved.to().name());

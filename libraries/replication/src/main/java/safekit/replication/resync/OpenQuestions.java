@@ -6,13 +6,13 @@ import java.util.Map;
 import safekit.core.protocol.wire.Signal;
 
 /**
- * Keeps the questions (comparisons and listings) that the secondary has not answered yet. It must
+ * Tracks the requests (comparisons and listings) that the secondary has not answered yet. It must
  * answer each within {@code reitimeout}. Guarded by the sender's lock.
  */
 public final class OpenQuestions {
     private static final int WINDOW = 64;
 
-    /** Handles the secondary's answer to one question. The lock is held. */
+    /** Handles the secondary's answer to one request, under the lock. */
     public interface Answer {
         void come(Signal.Differences answer);
     }
@@ -26,8 +26,8 @@ public final class OpenQuestions {
     }
 
     /**
-     * Adds the question in the operation with this number. The caller still holds the lock with
-     * which it was sent, so the answer cannot come before.
+     * Registers the request with this sequence number. The caller has held the lock since sending
+     * it, so the answer cannot arrive first.
      */
     public void ask(long sequence, Answer answer) {
         if (open.isEmpty()) {
@@ -55,7 +55,7 @@ public final class OpenQuestions {
         return open.isEmpty();
     }
 
-    /** Whether one more question may be asked. */
+    /** Whether another request may be sent. */
     public boolean room() throws IOException {
         inTime();
         return open.size() < WINDOW;

@@ -15,19 +15,19 @@ import safekit.replication.settings.Report;
 import safekit.replication.tree.TreeAccess;
 
 /**
- * Checks whether a user has the same number on both nodes. Files are copied with the number of
- * their owner. If PostgreSQL, for example, has another number on the secondary, it cannot read its
- * data after a takeover.
+ * Checks whether users and groups have the same ids on both nodes. Files are replicated with
+ * numeric owners. If PostgreSQL, for example, has another uid on the secondary, it cannot read its
+ * data after a failover.
  */
 public final class Owners {
-    /** So many names are looked at in each replicated directory. */
+    /** This many names are examined in each replicated directory. */
     private static final int NAMES = 20;
 
     private Owners() {}
 
     /**
      * Tells the secondary the owners, on a separate thread. This may ask a directory service, and a
-     * copy must neither wait for that nor fail because of it.
+     * resync must neither wait for that nor fail because of it.
      */
     static void tell(TreeAccess tree, Consumer<Signal.Owner> receiver, Report report) {
         Threads.start(
@@ -59,8 +59,7 @@ public final class Owners {
     }
 
     /**
-     * Some names of a directory, in any order. For sorted ones a large directory would have to be
-     * read completely.
+     * A sample of a directory's names, unsorted, because sorting would read the whole directory.
      */
     private static List<Name> some(TreeAccess tree, FileId directory) throws IOException {
         var names = new ArrayList<Name>();
@@ -75,7 +74,7 @@ public final class Owners {
         to.add(new Signal.Owner(true, group, Accounts.group(group)));
     }
 
-    /** Reports when the number of the primary's owner has another name on this node, or none. */
+    /** Reports if this uid or gid has another name on this node, or none. */
     public static void compare(Signal.Owner owner, Report report) {
         int number = owner.number();
         String here = owner.group() ? Accounts.group(number) : Accounts.user(number);

@@ -9,11 +9,14 @@ import safekit.replication.primary.Answers;
 import safekit.replication.primary.ChangeLocks;
 import safekit.replication.primary.Sender;
 
-/** Runs the work of a resync piece by piece, as long as its session lasts. Thread-safe. */
+/**
+ * Runs the steps of a resync or verification, each while the data that it reads cannot change,
+ * until the session ends. Thread-safe.
+ */
 public record Pieces(Sender sender, long session, long patienceNanos) {
     private static final long LOOK = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** The time of System.nanoTime at which a wait that begins now has lasted too long. */
+    /** The System.nanoTime value at which a wait that begins now times out. */
     long deadline() {
         return System.nanoTime() + patienceNanos;
     }
@@ -33,14 +36,14 @@ public record Pieces(Sender sender, long session, long patienceNanos) {
         void send(T read) throws IOException, Cancelled;
     }
 
-    /** Runs a piece with the lock, while nothing can change that the hold names. */
+    /** Runs a step with the lock, while the hold blocks conflicting changes. */
     void still(ChangeLocks.Hold hold, Piece piece) throws IOException, Cancelled {
         held(List.of(hold), piece, () -> this, _ -> {});
     }
 
     /**
-     * Runs {@code reading} and then {@code sending}, while the application cannot change what the
-     * holds name. Everything else goes on.
+     * Runs {@code reading} and then {@code sending}, while the holds block conflicting changes.
+     * Other changes continue.
      */
     public <T> void held(List<ChangeLocks.Hold> holds, Reading<T> reading, Sending<T> sending)
             throws IOException, Cancelled {
@@ -48,8 +51,8 @@ public record Pieces(Sender sender, long session, long patienceNanos) {
     }
 
     /**
-     * Runs {@code first} with the lock, then {@code reading} and {@code sending}, while the
-     * application cannot change what the holds name.
+     * Runs {@code first} with the lock, then {@code reading} and {@code sending}, while the holds
+     * block conflicting changes.
      */
     public <T> void held(
             List<ChangeLocks.Hold> holds, Piece first, Reading<T> reading, Sending<T> sending)
@@ -58,8 +61,8 @@ public record Pieces(Sender sender, long session, long patienceNanos) {
     }
 
     /**
-     * As {@link #held(List, Reading, Sending)}, for a piece with about so many bytes of data. They
-     * count against the send window while they are read, or all readers would pass it at once.
+     * As {@link #held(List, Reading, Sending)}, for a piece with about this many bytes of data.
+     * They count against the send window while they are read, or all readers would pass it at once.
      */
     <T> void copying(
             long bytes, List<ChangeLocks.Hold> holds, Reading<T> reading, Sending<T> sending)
@@ -168,7 +171,7 @@ public record Pieces(Sender sender, long session, long patienceNanos) {
     }
 
     /**
-     * Fails when the session is over, or when a wait has lasted too long. The caller holds the
+     * Fails when the session has ended, or when a wait has lasted too long. The caller holds the
      * lock.
      */
     public void alive(boolean inTime) throws IOException, Cancelled {
@@ -180,7 +183,7 @@ public record Pieces(Sender sender, long session, long patienceNanos) {
         }
     }
 
-    /** Waits for so long. The caller must not hold the lock. */
+    /** Sleeps, but fails if the session ends. The caller must not hold the lock. */
     void pause(long nanos) throws IOException, Cancelled {
         long end = System.nanoTime() + nanos;
         for (long left = nanos; left > 0; left = end - System.nanoTime()) {

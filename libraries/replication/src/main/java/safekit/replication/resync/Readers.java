@@ -86,7 +86,7 @@ public final class Readers implements AutoCloseable {
         wake();
     }
 
-    /** How much work still has pieces that have not begun. The caller holds the lock. */
+    /** The number of work items with pieces that have not begun. The caller holds the lock. */
     int waiting() {
         return urgent.size() + later.size();
     }
@@ -96,7 +96,7 @@ public final class Readers implements AutoCloseable {
         return waiting() == 0 && running == 0;
     }
 
-    /** Fails when a reader has failed, or when the session is over. The caller holds the lock. */
+    /** Fails when a reader has failed, or when the session has ended. The caller holds the lock. */
     void check() throws IOException, Cancelled {
         IOException failed = failure;
         if (failed != null) {
@@ -132,7 +132,7 @@ public final class Readers implements AutoCloseable {
         changed.signalAll();
     }
 
-    // The callers loop: each looks at its own condition.
+    // The callers loop: each examines its own condition.
     @SuppressWarnings("WaitNotInLoop")
     private void awaitWake() {
         try {
@@ -152,7 +152,7 @@ public final class Readers implements AutoCloseable {
      * Waits until the condition holds, without a deadline, because each wait of the readers has
      * one. The caller must not hold the lock.
      *
-     * @param condition looked at with the lock
+     * @param condition examined with the lock
      */
     void await(Condition condition) throws IOException, Cancelled {
         sender.lock.lock();
@@ -230,7 +230,7 @@ public final class Readers implements AutoCloseable {
 
     private CopyWork.@Nullable Piece next(ArrayDeque<CopyWork.Work> from) throws IOException {
         while (!from.isEmpty()) {
-            CopyWork.Work work = from.removeFirst(); // It may put other work there.
+            CopyWork.Work work = from.removeFirst(); // Its next() may queue other work.
             CopyWork.Piece piece = work.next();
             if (piece != null) {
                 from.addFirst(work);

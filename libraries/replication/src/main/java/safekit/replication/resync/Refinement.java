@@ -11,18 +11,20 @@ import safekit.core.replication.FineMap;
 import safekit.replication.primary.Sender;
 
 /**
- * Chooses the parts of an extent that a resync looks at. If the fine map knows which blocks have
+ * Chooses the parts of an extent that a resync examines. If the fine map knows which blocks have
  * changed, only those. If it does not, or if the secondary has changed something, too, the whole
- * extent. Takes the primary's lock, because the map still changes.
+ * extent. Takes the sender's lock, because the map still changes.
  *
  * @param receivers what the logs of the receiver name, in our ids
- * @param again whether the receiver may have some of it already: nothing is sent unseen
+ * @param again whether the receiver may have some of the data already, so that everything is
+ *     compared first
  */
 record Refinement(Sender sender, @Nullable FineMap map, Extents receivers, boolean again) {
     /**
-     * A part of a file.
+     * A range of a file.
      *
-     * @param exact whether it is copied without a comparison: less than what one is worth
+     * @param exact whether it is copied without a comparison, because it is too small to be worth
+     *     one
      */
     record Zone(long from, long length, boolean exact) {}
 

@@ -53,10 +53,10 @@ public final class Resync {
 
     private long session;
 
-    /** Whether a copy has begun and is not completely on the secondary's disk. */
+    /** Whether a resync has begun and is not completely on the secondary's disk. */
     private boolean interrupted;
 
-    /** Why the last resync failed, as the log has told; empty when it did not fail. */
+    /** The last failure that was logged; empty if the last resync succeeded. */
     private volatile String told = "";
 
     private @Nullable Copier copier;
@@ -149,14 +149,14 @@ public final class Resync {
                 });
     }
 
-    /** Called when the session is over. The caller holds the sender's lock. */
+    /** Called when the session has ended. The caller holds the sender's lock. */
     public void end() {
         session = 0;
         if (copier != null) {
             copier.sessionEnds();
         }
         copier = null;
-        sender.quiescing(false); // Who wanted it finds its session over.
+        sender.quiescing(false); // A resync that waits to begin sees that its session has ended.
     }
 
     /** Takes a piece of the secondary's logs. */
@@ -241,7 +241,7 @@ public final class Resync {
         }
     }
 
-    /** Ends a copy after everything was sent. */
+    /** Ends a resync after everything was sent. */
     private void close(Pieces pieces) throws IOException, Cancelled {
         sender.lock.lock();
         try {
@@ -253,8 +253,8 @@ public final class Resync {
     }
 
     /**
-     * Holds all changes back for a moment. After it every change is sent. The moment lasts until
-     * the plan says which names are in doubt, because files must be introduced accordingly.
+     * Briefly blocks all changes; every later change is sent. They stay blocked until the plan has
+     * determined the doubtful names, because these decide how files are introduced.
      */
     private CopyPlanner.Planned begin(
             Copier work,

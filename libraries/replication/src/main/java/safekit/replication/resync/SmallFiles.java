@@ -20,11 +20,11 @@ import safekit.replication.tree.Xxh3;
 
 /**
  * Copies the files that one part of a directory listing names. Each small file is one operation:
- * with its data if the secondary had to make the file, else with hashes. Large files are left to
+ * with its data if the secondary had to create the file, else with hashes. Large files are left to
  * {@link FileCopy}. The readers run this.
  */
 final class SmallFiles {
-    /** A file up to so many bytes is copied as a whole. */
+    /** A file up to this many bytes is copied as a whole. */
     private static final int WHOLE = 256 << 10;
 
     private static final int TOGETHER = 16;
@@ -74,8 +74,8 @@ final class SmallFiles {
     }
 
     /**
-     * Copies these files when the secondary has said which of them it had to make. The caller holds
-     * the lock.
+     * Copies these files when the secondary has said which of them it had to create. The caller
+     * holds the lock.
      *
      * @param sequence of the listing that asks
      * @param positions of the nodes in it
@@ -267,7 +267,7 @@ final class SmallFiles {
         }
     }
 
-    /** Sends a file again that has only one block, with all its present data. */
+    /** Resends a file of a single block, with its current data. */
     private void again(CopyWork.File file) throws IOException, Cancelled {
         pieces.pause(limit.reserve(file.size));
         pieces.copying(

@@ -41,7 +41,7 @@ public final class ZoneDigests {
             this.hash = hash;
         }
 
-        /** The hashes of so many zeros. */
+        /** The hashes of this many zeros. */
         Digests digests(long length, int size) {
             if (size > zeros.capacity()) {
                 return BlockCompare.digests(ByteBuffer.allocate((int) length), size, hash);

@@ -43,7 +43,7 @@ final class ZoneWork {
     }
 
     /**
-     * The zones of the extents that the logs name, without the blocks that are known not to differ.
+     * The zones of the extents that the logs list, without the blocks that are known not to differ.
      */
     static CopyWork.Work extents(
             FileCopy copy, CopyWork.File file, ResyncPlan.Data data, Refinement refinement) {

@@ -27,9 +27,8 @@ import safekit.replication.tree.TreeAccess;
 
 /**
  * Applies the operations of one session to the files below the write protection. During a resync it
- * is lenient: it removes what is in the way, and a missing file does not matter, because a copy
- * follows. Afterwards each surprise is an error, because the files of both nodes must be equal.
- * Used by one thread.
+ * removes conflicting files and tolerates missing ones, because their copy follows. Afterwards any
+ * mismatch is an error, because the files of both nodes must be equal. Used by one thread.
  */
 final class Applier {
     private final TreeAccess tree;
@@ -44,7 +43,7 @@ final class Applier {
     /**
      * Begins a session.
      *
-     * @param listener told what is overwritten while the tree is a mixture
+     * @param listener is notified of what a resync overwrites
      */
     Applier(
             TreeAccess all,
@@ -62,12 +61,12 @@ final class Applier {
         comparison = new TreeComparison(tree, this, verification);
     }
 
-    /** Whether a resync is under way, so that the data is a mixture. */
+    /** Whether a resync is in progress, so that the data is inconsistent. */
     boolean lenient() {
         return lenient;
     }
 
-    /** Called when the resync is complete. Returns what it has brought. */
+    /** Called when the resync is complete. Returns its statistics. */
     Report.Statistics strict() {
         lenient = false;
         listener.ends();
@@ -76,8 +75,8 @@ final class Applier {
     }
 
     /**
-     * The file here that the primary means by this id. Empty when its last name is gone, so that
-     * nothing is to be done.
+     * The local file for this id of the primary. Empty if it was deleted, so that there is nothing
+     * to do.
      */
     Optional<FileId> file(FileId sender) throws IOException {
         FileId own =
@@ -215,7 +214,7 @@ final class Applier {
 
     private void removeExtended(FileId own, Bytes name) throws IOException {
         boolean missing = tree.extended(own).stream().noneMatch(one -> one.name().equals(name));
-        if (!lenient || !missing) { // A copy may have told already that it is gone.
+        if (!lenient || !missing) { // The resync may have removed it already.
             tree.removeExtended(own, name);
         }
     }
@@ -269,7 +268,7 @@ final class Applier {
             return false;
         }
         files.bind(c.file(), there.get().id());
-        tree.replaceExtended(there.get().id(), List.of()); // Its own follow.
+        tree.replaceExtended(there.get().id(), List.of()); // The primary's attributes follow.
         tree.setAttributes(there.get().id(), Operation.Mask.EQUAL, c.attributes(), c.at());
         return true;
     }
@@ -289,8 +288,8 @@ final class Applier {
     }
 
     /**
-     * Closes a file without a name, which keeps it alive. It has got a name, or will never have
-     * one.
+     * Closes the descriptor that keeps an unnamed file alive, once the file has a name or will
+     * never get one.
      */
     private void letGo(FileId own) throws IOException {
         Closeable kept = unnamed.remove(own);
@@ -299,10 +298,7 @@ final class Applier {
         }
     }
 
-    /**
-     * Called when this session follows another one. The files without a name of the other session
-     * are closed.
-     */
+    /** If the previous applier belongs to another session, closes its unnamed files. */
     Applier after(@Nullable Applier other) throws IOException {
         if (other != null && other != this) {
             for (FileId own : List.copyOf(other.unnamed.keySet())) {

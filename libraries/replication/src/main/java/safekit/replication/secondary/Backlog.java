@@ -78,7 +78,7 @@ final class Backlog {
         grown(queue.stream().mapToLong(QueuedFrame::bytes).sum() - bytes);
     }
 
-    /** The position behind everything that waits now. */
+    /** The position after everything that waits now. */
     long end() {
         return taken + queue.size();
     }

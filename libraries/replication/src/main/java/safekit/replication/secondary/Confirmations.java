@@ -9,7 +9,7 @@ import safekit.replication.stream.Link;
  * thread may call {@link #onReceipt}.
  */
 final class Confirmations {
-    /** While more waits to be applied, so many operations are confirmed together. */
+    /** While more waits to be applied, this many operations are confirmed together. */
     private static final int TOGETHER = 16;
 
     private final boolean may;
@@ -17,25 +17,25 @@ final class Confirmations {
     private long confirmed;
 
     /**
-     * Begins with the {@code async} setting with which the process started.
+     * Starts with the {@code async} setting that the process had at its start.
      *
-     * @param may whether the generation record of this node says that a crash loses what was only
-     *     received
+     * @param may whether acknowledging on receipt is allowed: this node's generation record must
+     *     state that a crash loses operations that were only received
      */
     Confirmations(boolean may) {
         this.may = may;
         onReceipt = may;
     }
 
-    /** Called when a session begins. Its primary soon says what it waits for. */
+    /** Called when a session begins. The primary soon sends its {@code async} setting. */
     void begin() {
         onReceipt = may;
         confirmed = 0;
     }
 
     /**
-     * Called when the primary says what it waits for. It must then hear once more what is done
-     * already.
+     * Applies the primary's {@code async} setting, and causes the last acknowledgement to be
+     * repeated.
      */
     void asked(boolean receipt) {
         onReceipt = may && receipt;

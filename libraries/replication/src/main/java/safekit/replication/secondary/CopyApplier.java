@@ -23,11 +23,11 @@ import safekit.replication.tree.TreeAccess;
 
 /**
  * Applies the operations that only a resync sends: names of directories, whole files, comparisons
- * and holes. A file that a listing makes here always gets its attributes later. Used by the
- * applying thread.
+ * and holes. A file that a listing makes here always gets its attributes later. Used by the applier
+ * thread.
  */
 final class CopyApplier {
-    /** So many names of a directory on this node are in memory at a time. */
+    /** This many names of a directory on this node are in memory at a time. */
     private static final int AHEAD = 16_384;
 
     /** The disk writes a large file in such pieces while it arrives, not at the final sync. */
@@ -110,7 +110,7 @@ final class CopyApplier {
         if (file.stat().size() != size) {
             file.truncate(size);
         }
-        file.replaceExtended(extended); // Before the mode: an access list changes it.
+        file.replaceExtended(extended); // Before the mode, which setting an ACL changes.
         file.setAttributes(Operation.Mask.EQUAL, attributes, accessed);
     }
 
@@ -151,7 +151,7 @@ final class CopyApplier {
 
     /**
      * Makes the names of a directory the same as on the primary. Returns which files had to be
-     * made.
+     * created.
      */
     BitSet listing(Operation.Listing listing) throws IOException {
         FileId directory = live.directory(listing.directory());
@@ -193,7 +193,7 @@ final class CopyApplier {
         }
     }
 
-    /** Makes this name mean the wanted file. Returns whether the file had to be made. */
+    /** Makes this name refer to the wanted file. Returns whether the file had to be created. */
     private boolean ensure(Entry here, Operation.Listed wanted) throws IOException {
         Optional<FileId> bound = files.own(wanted.file());
         if (bound.isPresent() && !FileTable.gone(bound.get())) {
@@ -208,7 +208,7 @@ final class CopyApplier {
             live.removeAll(here, there.get());
         }
         if (Applier.type(wanted.attributes()) == TreeAccess.Modes.SYMLINK) {
-            return false; // What makes it follows.
+            return false; // A Create operation follows.
         }
         if (there.isPresent() && fits) {
             files.bind(wanted.file(), there.get().id());
@@ -226,8 +226,8 @@ final class CopyApplier {
     }
 
     /**
-     * Whether a file here may become the primary's file, or is it already. If it has other names,
-     * these change with it, so each of them must be compared, too.
+     * Whether a local file is, or may become, the copy of this file of the primary. Its other hard
+     * links would change with it, so they must all be compared too.
      */
     boolean free(TreeAccess.Node there, FileId wanted) {
         boolean alone = allNames || there.directory() || there.links() == 1;

@@ -5,7 +5,7 @@ import safekit.core.replication.FileId;
 import safekit.core.replication.FileSet;
 import safekit.replication.settings.Report;
 
-/** Counts what a resync has brought to this node so far. Used by the applying thread. */
+/** Counts what this node has received in the current resync. Used by the applier thread. */
 final class CopyTotals {
     private final long begun = System.nanoTime();
 
@@ -16,7 +16,9 @@ final class CopyTotals {
     private long whole;
     private long bytes;
 
-    /** Begins to count. {@code first} is told each file when its first data comes. */
+    /**
+     * @param first called for each file when its first data arrives
+     */
     CopyTotals(Consumer<FileId> first) {
         this.first = first;
     }

@@ -6,8 +6,8 @@ import safekit.core.replication.FilePairs;
 import safekit.replication.settings.FileLimit;
 
 /**
- * Knows which file of this node the primary means by each of its ids, for one session
- * (docs/decisions/003). A file costs some 40 bytes. Used by the applying thread only.
+ * Maps the primary's file ids to local ones, for one session (docs/decisions/003). A file costs
+ * about 40 bytes. Used by the applier thread.
  */
 final class FileTable {
     private static final FileId GONE = new FileId(-1, -1);
@@ -16,7 +16,7 @@ final class FileTable {
     private final FilePairs pairs = new FilePairs();
     private boolean strict;
 
-    /** The file that the primary means by this id; empty when it was never introduced. */
+    /** The local file for this id of the primary; empty if it was never introduced. */
     Optional<FileId> own(FileId file) {
         if (file.isRoot()) {
             return Optional.of(file);
@@ -41,7 +41,7 @@ final class FileTable {
         pairs.put(sender, here);
     }
 
-    /** Notes that the last name of this file is removed. */
+    /** Records that the last name of this file is removed. */
     void removed(FileId here) {
         Optional<FileId> sender = pairs.theirs(here);
         if (sender.isPresent() && strict) {

@@ -9,8 +9,8 @@ import safekit.replication.settings.Verification.Difference;
 import safekit.replication.settings.Verification.Phase;
 
 /**
- * Collects what a verification finds, on the secondary, which has asked for it. All differences are
- * counted, and the first ones are kept in words. Thread-safe.
+ * Collects the results of a verification on the secondary, which has requested it. All differences
+ * are counted, and the first ones are kept with their descriptions. Thread-safe.
  */
 public final class FoundDifferences {
     private static final int KEPT = 10_000;
@@ -84,7 +84,7 @@ public final class FoundDifferences {
         }
     }
 
-    /** Called when the session is over, so that the verification cannot go on. */
+    /** Called when the session has ended, so that the verification cannot continue. */
     public synchronized void broken() {
         done(number, 0, 0, "the two nodes parted");
     }

@@ -25,7 +25,7 @@ final class Freeze implements FrozenFiles {
     private volatile boolean begun;
     private volatile boolean finished;
 
-    /** What the applying thread uses of the {@link Secondary}. */
+    /** What the applier thread uses of the {@link Secondary}. */
     interface Frames {
         /**
          * The session's next frame. Waits for one while the condition holds, and otherwise returns
@@ -41,7 +41,7 @@ final class Freeze implements FrozenFiles {
     }
 
     /**
-     * @param wake makes {@link Frames#poll} look at its condition again
+     * @param wake makes {@link Frames#poll} examine its condition again
      */
     Freeze(Spool spool, Runnable wake) {
         this.spool = spool;
@@ -84,7 +84,7 @@ final class Freeze implements FrozenFiles {
         return ending.get() == null;
     }
 
-    /** Occupies the applying thread until the freeze has ended and the spool is applied. */
+    /** Occupies the applier thread until the freeze has ended and the spool is applied. */
     void run(QueuedFrame.Session session, Frames frames) throws IOException, Refused {
         try (spool) {
             session.applier().rest();

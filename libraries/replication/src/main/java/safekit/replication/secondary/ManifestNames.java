@@ -61,7 +61,7 @@ final class ManifestNames {
         return Bytes.copyOf(bytes.toByteArray());
     }
 
-    /** Writes a path for people. */
+    /** Writes a path for display. */
     static String text(Path path) {
         return String.join("/", path.names().stream().map(Name::toString).toList());
     }

@@ -23,7 +23,7 @@ import safekit.replication.tree.TreeAccess;
 
 /**
  * Carries out received operations, and answers those that need it: a comparison at once, a sync
- * when the disk has done it. The applying thread calls {@link #run}.
+ * when the disk has done it. The applier thread calls {@link #run}.
  *
  * @param slow where the disk is synced
  * @param closed whether the process ends
@@ -93,7 +93,7 @@ record OperationRunner(TreeAccess tree, Executor slow, BooleanSupplier closed) {
     }
 
     /**
-     * Does work on the disk on another thread, so that the applying thread goes on. Does nothing
+     * Does work on the disk on another thread, so that the applier thread continues. Does nothing
      * when the process is ending.
      */
     void later(Runnable act) {

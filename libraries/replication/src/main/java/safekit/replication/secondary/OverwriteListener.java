@@ -6,8 +6,8 @@ import safekit.core.replication.FileId;
 import safekit.replication.tree.TreeAccess;
 
 /**
- * Is told what a resync is about to overwrite. All ids are those of this node. Its methods never
- * fail. Used by the applying thread.
+ * Is notified before a resync overwrites something. All ids are local, and the methods never fail.
+ * Used by the applier thread.
  */
 public interface OverwriteListener {
     /** Ignores everything. */

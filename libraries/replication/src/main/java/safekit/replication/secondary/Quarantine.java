@@ -33,13 +33,10 @@ import safekit.replication.tree.TreeAccess;
  * Saves what this node has changed by itself, before a resync overwrites it. Small files are saved
  * as a whole, of larger ones the extents that changed. If there is no room, or the disk fails, the
  * log says so and the resync goes on without saving (docs/decisions/017-quarantine.md). Used by the
- * applying thread.
+ * applier thread.
  */
 public final class Quarantine implements OverwriteListener {
-    /**
-     * A file up to so many bytes is saved as a whole. That holds up the applying thread only for a
-     * moment.
-     */
+    /** Files up to this size are saved whole, which delays the applier thread only briefly. */
     private static final long WHOLE = 64L << 20;
 
     private final QuarantineOrder order;
@@ -49,7 +46,8 @@ public final class Quarantine implements OverwriteListener {
     private final Set<FileId> changed = new HashSet<>();
 
     /**
-     * The present paths of the names in the logs. The logs do not name what was made below them.
+     * The current paths of the logged names. Files that were created below them are not in the
+     * logs.
      */
     private final NamedPaths named = new NamedPaths();
 
@@ -66,9 +64,9 @@ public final class Quarantine implements OverwriteListener {
     private boolean full;
 
     /**
-     * Makes a quarantine; none when an earlier resync has already overwritten everything.
+     * Creates a quarantine; none when an earlier resync has already overwritten everything.
      *
-     * @param own what this node's logs name, in its own ids
+     * @param own what this node's logs list, in its own ids
      */
     public static OverwriteListener of(
             QuarantineOrder order, TreeAccess tree, Extents own, int extentSize)
@@ -348,7 +346,7 @@ public final class Quarantine implements OverwriteListener {
         try {
             tree.read(of.node.id(), offset, bytes);
             return bytes.position(0).limit(length);
-        } catch (IOException broken) { // Of this file only: the others are kept.
+        } catch (IOException broken) { // Only this file is lost; the others are still saved.
             if (to.manifest().lost(number).isEmpty()) {
                 String why = Causes.reason(broken);
                 tell(Message.QUARANTINE_UNREADABLE.line(to.id(), ManifestNames.text(of.path), why));

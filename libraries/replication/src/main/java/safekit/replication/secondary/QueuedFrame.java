@@ -6,8 +6,8 @@ import safekit.core.replication.Receiver;
 import safekit.replication.stream.Link;
 
 /**
- * One item of the {@link Backlog}. Usually it is a frame of operations. Without a slab it is a
- * checkpoint. Without a link it says that written files now get their times.
+ * One item of the {@link Backlog}, usually a frame of operations. An item without a slab is a
+ * checkpoint. One without a link closes the written files and sets their times.
  */
 record QueuedFrame(
         Session session,

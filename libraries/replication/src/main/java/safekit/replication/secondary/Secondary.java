@@ -32,7 +32,7 @@ import safekit.replication.tree.TreeAccess;
 
 /**
  * Receives the operations of the primary, confirms them, and applies them in order on one thread.
- * What was received is applied even when the session is over. Thread-safe.
+ * What was received is applied even when the session has ended. Thread-safe.
  */
 public final class Secondary {
     /** What became of what the secondary had received. */
@@ -63,12 +63,12 @@ public final class Secondary {
     private final OperationCursor arriving = new OperationCursor();
     private final OperationCursor applied = new OperationCursor();
 
-    /** Whether an operation of the present session could not be applied. */
+    /** Whether an operation of the current session could not be applied. */
     private boolean failed;
 
     /**
-     * Whether the session has ended after an operation could not be applied, perhaps before the
-     * state machine knew of it. Then {@link #settled} tells it.
+     * Whether the session ended after an operation had failed, perhaps before the state machine
+     * knew of the failure. {@link #settled} then reports it.
      */
     private boolean untold;
 
@@ -89,9 +89,9 @@ public final class Secondary {
      * @param causes says why something failed
      * @param onReceipt {@code async="second"} when the process began
      * @param slow where the disk is synced
-     * @param report told when a resync is applied, and of each file that it copies
-     * @param failure told once when something cannot be applied
-     * @param held told when a checkpoint is on the disk; {@link #confirm} answers the primary
+     * @param report called when a resync is applied, and of each file that it copies
+     * @param failure called once when something cannot be applied
+     * @param held called when a checkpoint is on the disk; {@link #confirm} answers the primary
      * @param verification what a verification finds
      */
     public Secondary(
@@ -127,7 +127,7 @@ public final class Secondary {
     }
 
     /**
-     * Begins to take operations of this session. During a resync the listener is told what is
+     * Begins to take operations of this session. During a resync the listener is notified what is
      * overwritten.
      */
     public void begin(long id, boolean mixture, OverwriteListener listener) {
@@ -135,7 +135,9 @@ public final class Secondary {
                 () -> {
                     failed = false;
                     unconfirmed.clear();
-                    untold &= !mixture; // The sender's activity names it: it is copied again.
+                    untold &=
+                            !mixture; // It is in the primary's activity log, so the resync copies
+                                      // it.
                     lost &= !mixture;
                     abortFreeze(ROLE_CHANGED);
                     confirmations.begin();
@@ -161,7 +163,7 @@ public final class Secondary {
     }
 
     /**
-     * Queues an item behind everything received that sets the modification times of the written
+     * Queues an item after everything received that sets the modification times of the written
      * files and closes them. The caller holds the lock.
      */
     private void rest() {
@@ -172,7 +174,7 @@ public final class Secondary {
         }
     }
 
-    /** Ends the applying thread. After this nothing changes the tree, unless the disk hangs. */
+    /** Ends the applier thread. After this nothing changes the tree, unless the disk hangs. */
     public void close() {
         locked(() -> closed = true);
         abortFreeze(ROLE_CHANGED);
@@ -225,7 +227,7 @@ public final class Secondary {
 
     // ---- backups
 
-    /** Freezes the files behind everything that was received so far, or fails with the reason. */
+    /** Freezes the files after everything that was received so far, or fails with the reason. */
     public FrozenFiles freeze(Path spoolDirectory, long spoolBytes) throws IOException {
         lock.lock();
         try {
@@ -302,12 +304,12 @@ public final class Secondary {
         }
     }
 
-    // ---- the reading thread
+    // ---- the reader thread
 
     /** Takes a frame that has arrived. Waits while too much is to be applied. */
     public void frame(Link link, Connection.Frame frame) throws Refused {
         if (backlog.crowded()) {
-            caughtUp(link); // What was received before need not wait.
+            caughtUp(link); // Acknowledge the earlier frames before blocking.
         }
         lock.lock();
         try {
@@ -398,7 +400,7 @@ public final class Secondary {
         }
     }
 
-    // ---- the applying thread
+    // ---- the applier thread
 
     private void work() {
         @Nullable Applier last = null;
@@ -430,16 +432,13 @@ public final class Secondary {
             apply(item, Objects.requireNonNull(item.slab()).bytes());
             link.flush();
         }
-        // After a checkpoint too: what was applied before it was to wait for what followed.
+        // Also after a checkpoint, because the acknowledgement before it was deferred.
         if (!confirmations.onReceipt() && acknowledgeApplied(item, link)) {
             link.flush();
         }
     }
 
-    /**
-     * Marks the item before as done, and waits for the next one of the backlog; null when the
-     * process ends.
-     */
+    /** Marks the previous item as done, and waits for the next one; null when the process ends. */
     private @Nullable QueuedFrame next(@Nullable QueuedFrame before) {
         lock.lock();
         try {
@@ -473,9 +472,8 @@ public final class Secondary {
     }
 
     /**
-     * Called when an operation could not be applied. Nothing behind it in its session is applied.
-     * That does not matter after a resync that was broken off, because everything will be copied
-     * again.
+     * Called when an operation could not be applied. The rest of its session is dropped. After an
+     * interrupted resync that is harmless, because everything will be copied again.
      */
     private void fail(QueuedFrame.Session of, String why) {
         abortFreeze(why);
@@ -526,7 +524,7 @@ public final class Secondary {
         }
     }
 
-    /** Is told of a checkpoint that is on the disk. */
+    /** Is notified of a checkpoint that is on the disk. */
     public interface CheckpointHeld {
         void told(long session, long number);
     }

@@ -15,7 +15,7 @@ import safekit.replication.stream.Link;
 
 /**
  * A queue of frames on disk. Its files have no names, so they vanish with the process, and each is
- * freed as soon as it has been read. Used by the applying thread.
+ * freed as soon as it has been read. Used by the applier thread.
  */
 final class Spool implements AutoCloseable {
     private static final int SEGMENT_BYTES = 4 << 20;

@@ -23,7 +23,7 @@ import safekit.replication.tree.TreeAccess;
 
 /**
  * Compares the files here with what the primary says about its own, at the same point of the
- * stream. Changes nothing. A difference counts when it is found a second time. Used by the applying
+ * stream. Changes nothing. A difference counts when it is found a second time. Used by the applier
  * thread.
  */
 final class TreeComparison {
@@ -60,7 +60,9 @@ final class TreeComparison {
         BitSet differing() throws IOException;
     }
 
-    /** Runs a comparison. If that fails, it counts as a difference, and the replication goes on. */
+    /**
+     * Runs a comparison. If that fails, it counts as a difference, and the replication continues.
+     */
     private BitSet tried(
             Comparison comparison, FileId sendersDirectory, Optional<Name> name, boolean again) {
         try {
@@ -118,7 +120,7 @@ final class TreeComparison {
                         : Optional.of(tree.stat(directory));
         var differs = new BitSet();
         if (node.isEmpty()) {
-            return differs; // The names say so.
+            return differs; // The comparison of names reports it.
         }
         List<String> what = attributes(v, node.get());
         boolean regular = node.get().regular();

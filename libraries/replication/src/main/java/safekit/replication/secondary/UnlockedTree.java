@@ -21,20 +21,19 @@ import safekit.replication.tree.LiftedFlags;
 import safekit.replication.tree.TreeAccess;
 
 /**
- * A tree in which files can be changed although somebody has forbidden it on this node ({@code
- * chattr +i} or {@code +a}). If a change fails for that reason, the flags are removed for this
- * change and then set again. Used by the applying thread.
+ * A tree that can change files which are immutable or append-only on this node ({@code chattr +i}
+ * or {@code +a}). If a change fails for that reason, the flags are cleared for that change and then
+ * restored. Used by the applier thread.
  */
 public final class UnlockedTree extends ForwardingTree {
-    /** At most so many files are reported to {@link #found}. */
+    /** At most this many files are reported to {@link #found}. */
     private static final int MOST_TOLD = 100;
 
     private final BiConsumer<FileId, Integer> found;
     private final Set<FileId> told = new HashSet<>();
 
     /**
-     * Wraps a tree, and tells {@code found} once of each file whose flags forbid a change, with the
-     * flags.
+     * @param found called once for each file whose flags forbid a change, with these flags
      */
     public UnlockedTree(TreeAccess below, BiConsumer<FileId, Integer> found) {
         super(below);

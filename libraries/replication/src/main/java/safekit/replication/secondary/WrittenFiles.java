@@ -14,7 +14,7 @@ import safekit.replication.tree.TreeAccess;
 /**
  * Keeps the files open that the secondary is writing, so that many writes need only one opening.
  * The files get the primary's times only at the end, because a sync after setting a time costs a
- * commit of the journal. Used by the applying thread.
+ * commit of the journal. Used by the applier thread.
  */
 final class WrittenFiles {
     private static final int MOST = 32;

@@ -22,8 +22,8 @@ public final class Exclusions {
     public static final Exclusions NONE = new Exclusions();
 
     /**
-     * The directory in the root to which unreplicated files are moved when they are in the way, as
-     * when their directory is removed; not replicated itself, as soon as anything is excluded.
+     * The directory in the root to which excluded files are moved when they are in the way, for
+     * example when their directory is removed. If anything is excluded, so is this directory.
      */
     static final Name KEPT = Name.of(".safekit-kept");
 

@@ -6,8 +6,8 @@ import safekit.linux.fuse.ChangeSink;
 import safekit.linux.fuse.Reply;
 
 /**
- * Keeps changes of access lists from being replicated under {@code acl="off"}. Only the mode of the
- * file, which such a change may set, is replicated (see {@link LocalAclTree}).
+ * Keeps changes of ACLs from being replicated under {@code acl="off"}. Only the mode of the file,
+ * which such a change may set, is replicated (see {@link LocalAclTree}).
  */
 final class LocalAclSink implements ChangeSink {
     private final ChangeSink replicated;

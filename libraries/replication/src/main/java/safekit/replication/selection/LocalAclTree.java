@@ -12,8 +12,8 @@ import safekit.replication.tree.ForwardingTree;
 import safekit.replication.tree.TreeAccess;
 
 /**
- * Hides the access lists of all files under {@code acl="off"}: each node has its own, which are
- * neither sent nor changed. The permissions in a file's mode are replicated as usual.
+ * Hides the ACLs of all files under {@code acl="off"}: each node has its own, which are neither
+ * sent nor changed. The permissions in a file's mode are replicated as usual.
  */
 final class LocalAclTree extends ForwardingTree {
     private static final Bytes ACCESS = name("system.posix_acl_access");
@@ -27,24 +27,23 @@ final class LocalAclTree extends ForwardingTree {
         return Bytes.copyOf(text.getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** Whether this attribute is an access list that also changes the mode. */
+    /** Whether this attribute is an ACL that also changes the mode. */
     static boolean isAccess(Bytes name) {
         return name.equals(ACCESS);
     }
 
-    /** Whether this attribute is an access list. */
+    /** Whether this attribute is an ACL. */
     static boolean isList(Bytes name) {
         return isAccess(name) || name.equals(DEFAULT);
     }
 
-    /** These attributes without the access lists. */
+    /** These attributes without the ACLs. */
     static List<ExtendedAttribute> told(List<ExtendedAttribute> all) {
         return all.stream().filter(one -> !isList(one.name())).toList();
     }
 
     /**
-     * The attributes that a file shall have: those that were received, and this node's own access
-     * lists.
+     * The attributes that a file shall have: those that were received, and this node's own ACLs.
      */
     static List<ExtendedAttribute> wanted(
             List<ExtendedAttribute> told, List<ExtendedAttribute> present) {
@@ -82,7 +81,7 @@ final class LocalAclTree extends ForwardingTree {
         }
     }
 
-    /** An open file of a {@link LocalAclTree}, whose access lists stay as they are on this node. */
+    /** An open file of a {@link LocalAclTree}, whose ACLs stay as they are on this node. */
     private record LocalAclFile(OpenFile below) implements ForwardingFile {
 
         @Override

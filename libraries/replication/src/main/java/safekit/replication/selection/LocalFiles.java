@@ -14,10 +14,7 @@ import safekit.core.replication.Path;
  * file stays the same while it is used, whatever names it loses. Thread-safe.
  */
 final class LocalFiles {
-    /**
-     * How many answers are remembered, a power of two. When another file has taken the place of
-     * one, its answer is found again.
-     */
+    /** The size of the cache, a power of two. An evicted result is computed again. */
     private static final int REMEMBERED = 1 << 15;
 
     private record Decided(long inode, long generation, boolean local) {}

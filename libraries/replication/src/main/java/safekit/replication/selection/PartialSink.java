@@ -17,10 +17,10 @@ import safekit.replication.settings.Fatal;
 import safekit.replication.tree.TreeAccess;
 
 /**
- * Passes only the changes of replicated files on to the replication. Refuses to move a file from
- * the replicated part to the other one, or back. When a name that is not replicated changes in a
- * replicated directory, only the new time of the directory is replicated. For a replicated file all
- * this costs one look into a table.
+ * Passes only the changes of replicated files to the replication, and refuses to move a file
+ * between the replicated and the excluded part. When an excluded name changes in a replicated
+ * directory, only the directory's new time is replicated. For a replicated file, all this costs one
+ * table lookup.
  */
 final class PartialSink implements ChangeSink {
 
@@ -101,7 +101,7 @@ final class PartialSink implements ChangeSink {
                 return;
             }
         } catch (IOException gone) {
-            return; // A directory without a time.
+            return; // The directory was removed.
         }
         time.kind = Change.Kind.ATTRIBUTES;
         time.mask = Change.MTIME;
@@ -151,7 +151,7 @@ final class PartialSink implements ChangeSink {
         Optional<TreeAccess.Node> moved = tree.below.lookup(from.parent(), from.name());
         Optional<TreeAccess.Node> target = tree.below.lookup(to.parent(), to.name());
         if (moved.isEmpty()) {
-            return Way.REPLICATED; // It fails below, as without us.
+            return Way.REPLICATED; // The underlying file system reports the error.
         }
         Way way = moved(from, to, moved.get());
         boolean exchange = Translation.exchanges(change);

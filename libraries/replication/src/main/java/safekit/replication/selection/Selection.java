@@ -7,12 +7,12 @@ import safekit.linux.fuse.ChangeSink;
 import safekit.replication.tree.TreeAccess;
 
 /**
- * Says what of the replicated directories is replicated: which names ({@code <notreplicated>}), and
- * whether access lists ({@code acl}).
+ * Selects what is replicated: which names ({@code <notreplicated>}), and whether ACLs are ({@code
+ * acl}).
  *
  * @param exclusions of each directory, in the order of the configuration
- * @param acl whether access lists are replicated
- * @param notes hears, in words, what became of names that are not replicated
+ * @param acl whether ACLs are replicated
+ * @param notes receives a message for each excluded file that is moved aside
  */
 public record Selection(List<Exclusions> exclusions, boolean acl, Consumer<String> notes) {
     /** Makes a copy of the list. */
@@ -20,7 +20,7 @@ public record Selection(List<Exclusions> exclusions, boolean acl, Consumer<Strin
         exclusions = List.copyOf(exclusions);
     }
 
-    /** Selects everything in so many directories. */
+    /** Selects everything in this many directories. */
     public static Selection everything(int directories) {
         return new Selection(Collections.nCopies(directories, Exclusions.NONE), true, _ -> {});
     }

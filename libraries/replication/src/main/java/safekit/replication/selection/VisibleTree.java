@@ -20,10 +20,9 @@ import safekit.replication.tree.HandleTree;
 import safekit.replication.tree.TreeAccess;
 
 /**
- * Shows only the part of the trees that is replicated. A name that is not replicated is not there,
- * neither for what is sent nor for what is received. The file itself stays. When its directory is
- * removed, or moves to where the file would be replicated, the file is moved to {@link
- * Exclusions#KEPT}.
+ * A view of the trees that hides excluded names, for both sending and receiving. The excluded files
+ * stay on the disk. If their directory is removed, or moves to a path where they would be
+ * replicated, they are moved to {@link Exclusions#KEPT}.
  */
 final class VisibleTree extends ForwardingTree {
     private final List<Exclusions> exclusions;
@@ -31,10 +30,8 @@ final class VisibleTree extends ForwardingTree {
     private final Consumer<String> notes;
 
     /**
-     * Shows the replicated part of these trees.
-     *
      * @param exclusions of each directory
-     * @param notes hears what was moved away
+     * @param notes receives a message for each file that is moved aside
      */
     VisibleTree(TreeAccess below, List<Exclusions> exclusions, Consumer<String> notes) {
         super(below);
@@ -193,8 +190,7 @@ final class VisibleTree extends ForwardingTree {
     }
 
     /**
-     * Called before a directory moves. Files that would become replicated by the move go to where
-     * they are not.
+     * Before a directory is renamed, moves aside the excluded files that would become replicated.
      */
     private void settle(Node moved, Entry from, Entry to) throws IOException {
         if (!moved.directory() || of(from.parent()).none()) {
@@ -252,7 +248,7 @@ final class VisibleTree extends ForwardingTree {
     }
 
     /**
-     * Gives a directory its times back, because the other node knows nothing of what was moved away
+     * Restores a directory's times, because the peer does not know that a file was moved aside
      * here.
      */
     private void restoreTime(FileId directory, Attributes before) throws IOException {

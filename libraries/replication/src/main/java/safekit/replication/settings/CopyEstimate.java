@@ -1,7 +1,7 @@
 package safekit.replication.settings;
 
 /**
- * How much data a resync would have to look at, if it began now.
+ * How much data a resync would have to examine, if it began now.
  *
  * @param done whether it is counted
  * @param everything whether the logs do not say what differs

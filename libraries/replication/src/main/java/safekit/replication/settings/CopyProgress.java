@@ -1,13 +1,13 @@
 package safekit.replication.settings;
 
 /**
- * How far the resync of a primary is.
+ * The progress of a resync, on the primary.
  *
- * @param running whether one runs
- * @param bytesDone bytes of data that were looked at or sent
- * @param bytesTotal of all; -1 while they are being counted
- * @param filesDone regular files that are done
- * @param filesTotal of all; -1 while they are being counted
+ * @param running whether one is running
+ * @param bytesDone bytes that were compared or sent
+ * @param bytesTotal -1 while the total is being counted
+ * @param filesDone regular files that are complete
+ * @param filesTotal -1 while the total is being counted
  * @param seconds since it began
  */
 public record CopyProgress(
@@ -20,10 +20,13 @@ public record CopyProgress(
     /** Stands for no resync. */
     public static final CopyProgress NONE = new CopyProgress(false, 0, 0, 0, 0, 0);
 
-    /** A small file costs about as much as so many bytes. */
+    /** A small file costs about as much as this many bytes. */
     private static final long FILE_COST = 64 << 10;
 
-    /** A copy that did less work than this, in bytes, says nothing of how fast a large one is. */
+    /**
+     * A resync with less work than this, in bytes, is too small to predict the speed of a large
+     * one.
+     */
     private static final long TELLING = 64 << 20;
 
     private static double work(long files, long bytes) {
@@ -37,7 +40,7 @@ public record CopyProgress(
     }
 
     /**
-     * How many seconds a copy of this size would take at the speed of this one; -1 when this one
+     * How many seconds a resync of this size would take at the speed of this one; -1 when this one
      * did too little to tell.
      */
     public double secondsFor(long files, long bytes) {

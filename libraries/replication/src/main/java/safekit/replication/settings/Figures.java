@@ -1,15 +1,15 @@
 package safekit.replication.settings;
 
 /**
- * What travelled on the replication stream in one interval, and how long changes waited.
+ * The traffic and latency of the replication stream in one interval.
  *
  * @param replication KB/s of the application's writes that were sent
  * @param resync KB/s that a resync copied
  * @param out KB/s to the network
  * @param in KB/s from the network
  * @param answered changes that waited for the secondary and were answered
- * @param median microseconds from sending to answering, half of them took at most this
- * @param slow microseconds, 99 of 100 took at most this
+ * @param median the median time from sending to answering, in microseconds
+ * @param slow the 99th percentile of that time
  * @param unsentBytes bytes of the application's writes that were not sent, for lack of a secondary
  * @param unconfirmedBytes with {@code commit="sync"}, bytes of answered writes that the secondary
  *     had not confirmed at the end of the interval
@@ -26,7 +26,7 @@ public record Figures(
         long unsentBytes,
         long unconfirmedBytes,
         long unconfirmedMillis) {
-    /** The figures of an interval in which nothing travelled. */
+    /** The figures of an interval in which nothing was sent. */
     public static final Figures NONE = new Figures(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
     /** Adds data that is cached above the replication. */

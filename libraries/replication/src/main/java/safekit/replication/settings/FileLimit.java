@@ -32,7 +32,7 @@ public record FileLimit(int files) {
                 Integer.getInteger("safekit.maxfiles", Math.clamp(fitting, ROUNDING, MOST)));
     }
 
-    /** Fails if so many files exceed the limit. */
+    /** Fails if this many files exceed the limit. */
     public void check(long count) throws Exceeded {
         if (count > files) {
             throw new Exceeded(files);

@@ -19,8 +19,8 @@ import safekit.core.replication.CommitWindow;
  * @param connections {@code nbremconn}: TCP connections of a call, 1 to 64; the caller's number
  *     counts
  * @param compression whether operations are compressed, if the peer agrees
- * @param packetBytes {@code packetsize}: operations are sent together up to so many bytes; the file
- *     system gives no greater write
+ * @param packetBytes {@code packetsize}: operations are sent together up to this many bytes; the
+ *     file system gives no greater write
  * @param lockTimeoutNanos {@code locktimeout}
  * @param sendTimeoutNanos {@code sendtimeout}
  * @param tuning what may change

@@ -3,7 +3,10 @@ package safekit.replication.settings;
 import safekit.core.protocol.wire.Signal;
 import safekit.core.replication.Path;
 
-/** Tells the user about the replication. Its methods are called on threads of the replication. */
+/**
+ * Receives what the replication reports to the user. Its methods are called on the replication's
+ * threads.
+ */
 public interface Report {
     /** Called on the primary when a resync begins with this directory. */
     void updating(int directory);
@@ -14,7 +17,7 @@ public interface Report {
     /** Called on the secondary when a resync is complete here. */
     void received(Statistics statistics);
 
-    /** Whether each file of which data is copied is told to {@link #brought}. */
+    /** Whether {@link #brought} is called for each file that receives data. */
     default boolean detailed() {
         return false;
     }
@@ -28,11 +31,11 @@ public interface Report {
      */
     default void otherKey() {}
 
-    /** Called on the secondary when the number of a file's owner means somebody else here. */
+    /** Called on the secondary when the uid or gid of a file belongs to another account here. */
     default void otherOwner(Signal.Owner owner, String here) {}
 
     /**
-     * Called when a resync cannot go on, or when the secondary cannot apply a change, because of
+     * Called when a resync cannot continue, or when the secondary cannot apply a change, because of
      * something on this node.
      */
     default void cannotReplicate(String why) {}
@@ -40,7 +43,7 @@ public interface Report {
     /** Writes a sentence to the internal trace. */
     void note(String sentence);
 
-    /** Tells administrators something in a sentence. */
+    /** Logs a warning for administrators. */
     void warn(String sentence);
 
     /** The path of a replicated directory. */
@@ -49,18 +52,18 @@ public interface Report {
     /**
      * What a resync has sent, as the primary counts it.
      *
-     * @param bytes bytes of data that travelled
-     * @param files files of which data travelled
+     * @param bytes bytes of data that was sent
+     * @param files files of which data was sent
      * @param compared bytes of data that were compared by their digests, counted once
-     * @param everything whether all was compared, not only what the logs name
+     * @param everything whether all was compared, not only what the logs list
      */
     record Sent(long bytes, long files, long compared, boolean everything) {}
 
     /**
      * What a resync has brought, as the secondary counts it.
      *
-     * @param bytes bytes of data that travelled
-     * @param files files of which data travelled
+     * @param bytes bytes of data that was sent
+     * @param files files of which data was sent
      * @param seconds how long it took
      */
     record Statistics(long bytes, long files, double seconds) {}

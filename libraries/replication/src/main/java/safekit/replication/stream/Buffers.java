@@ -4,10 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayDeque;
 
-/**
- * Hands out little-endian buffers and takes them back, to use them again. Not more than a given
- * number of bytes is kept. Thread-safe.
- */
+/** A pool of little-endian buffers, limited in total size. Thread-safe. */
 public final class Buffers {
     /** The usual size of a buffer in bytes. */
     public static final int USUAL = 256 << 10;
@@ -16,12 +13,14 @@ public final class Buffers {
     private final ArrayDeque<ByteBuffer> free = new ArrayDeque<>();
     private int kept;
 
-    /** Keeps buffers of at most so many bytes together. */
+    /**
+     * @param most the total capacity of the buffers that are kept
+     */
     public Buffers(int most) {
         this.most = most;
     }
 
-    /** Hands out an empty buffer with at least this room. */
+    /** Returns an empty buffer with at least this capacity. */
     public synchronized ByteBuffer take(int room) {
         ByteBuffer last = free.peekLast();
         if (last != null && last.capacity() >= room) {
@@ -32,7 +31,7 @@ public final class Buffers {
         return ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Takes back a buffer that nobody looks into any more. */
+    /** Returns a buffer to the pool. It must no longer be in use. */
     public synchronized void give(ByteBuffer buffer) {
         if (kept + buffer.capacity() <= most) {
             kept += buffer.capacity();

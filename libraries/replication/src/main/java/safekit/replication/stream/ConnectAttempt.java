@@ -11,8 +11,7 @@ import java.util.function.Consumer;
 import safekit.core.protocol.bytes.Refused;
 
 /**
- * One attempt to connect to the other node, by all connections of the stream. Each of them is
- * greeted. Thread-safe.
+ * One attempt to open all TCP connections of a stream, each with its own handshake. Thread-safe.
  */
 public final class ConnectAttempt {
     private final WaitingConnections waiting = new WaitingConnections();
@@ -24,9 +23,9 @@ public final class ConnectAttempt {
     private boolean told;
 
     /**
-     * Begins an attempt. Exactly one of {@code connected} and {@code failed} is told its end.
+     * Begins an attempt. Exactly one of {@code connected} and {@code failed} is called at its end.
      *
-     * @param notes what went wrong and changes nothing
+     * @param notes receives harmless errors
      */
     ConnectAttempt(Consumer<Handshake> connected, Consumer<String> failed, Consumer<String> notes) {
         this.connected = connected;
@@ -44,7 +43,7 @@ public final class ConnectAttempt {
         return socket;
     }
 
-    /** Called when a connection is greeted. With the last one the attempt has succeeded. */
+    /** Called when a handshake completes. The attempt succeeds with the last one. */
     void greeted(Handshake handshake, ScheduledFuture<?> deadline) throws IOException, Refused {
         waiting.add(handshake, deadline).filter(_ -> tell()).ifPresent(connected);
     }

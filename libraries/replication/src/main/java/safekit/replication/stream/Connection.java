@@ -25,7 +25,7 @@ import safekit.replication.settings.Report;
  * the one before. Thread-safe.
  */
 public final class Connection {
-    /** Is told what arrives, on the thread that reads the stream. */
+    /** Receives incoming frames, on the stream's reader thread. */
     public interface User {
         void control(Control control);
 
@@ -106,8 +106,7 @@ public final class Connection {
     }
 
     /**
-     * Takes a stream that the other node has opened. One that it gave up meanwhile may arrive after
-     * its next one.
+     * Accepts a stream that the peer has opened. An abandoned attempt may arrive after a newer one.
      */
     public synchronized void accepted(Handshake handshake) {
         if (!handshake.isLaterThan(lastCalled)) {
@@ -133,7 +132,7 @@ public final class Connection {
         link.start();
     }
 
-    /** Connects to the other node. The stream before is closed. */
+    /** Connects to the peer, and closes the previous stream. */
     public void open(Runnable up, Consumer<String> failed) {
         long mine = next();
         ConnectAttempt call =
@@ -192,7 +191,7 @@ public final class Connection {
     }
 
     /**
-     * Uses these settings for new connections. If the addresses have changed, the present stream is
+     * Uses these settings for new connections. If the addresses have changed, the current stream is
      * closed. It would hang when the old addresses go, and the application with it.
      */
     public void move(ReplicationSettings next, ScheduledExecutorService timer) throws IOException {

@@ -55,7 +55,7 @@ public final class Encoding {
     }
 
     /**
-     * Makes a buffer for an operation that copies data. The caller puts the data behind its
+     * Creates a buffer for an operation that copies data. The caller puts the data after its
      * position.
      */
     public static ByteBuffer copyRoom(int length) {

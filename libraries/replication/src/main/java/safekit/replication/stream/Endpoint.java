@@ -25,9 +25,9 @@ import safekit.replication.settings.ReplicationSettings;
 import safekit.replication.settings.Report;
 
 /**
- * Listens on the replication port, and connects to that of the other node. A connection that does
- * not greet in time is closed, and so are new ones while too many are being greeted. Refused
- * connections are counted, and the log mentions them once a minute.
+ * Listens on the replication port, and connects to the peer's. A connection is closed if its
+ * handshake times out, or if too many handshakes are in progress. Refused connections are counted,
+ * and logged at most once a minute.
  */
 public final class Endpoint {
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -72,10 +72,9 @@ public final class Endpoint {
     }
 
     /**
-     * Uses these settings from now on, and listens at their address. When that fails, nothing
-     * changes.
+     * Switches to these settings, and listens at their address. If that fails, nothing changes.
      *
-     * @return whether addresses are others now
+     * @return whether an address has changed
      */
     boolean move(ReplicationSettings next, Consumer<Handshake> accepted) throws IOException {
         ReplicationSettings before = seals.settings();
@@ -90,7 +89,7 @@ public final class Endpoint {
         return !here || !next.peer().equals(before.peer());
     }
 
-    /** Accepts until {@link #close}; each caller is greeted on its own thread. */
+    /** Accepts connections until {@link #close}. Each handshake runs on its own thread. */
     public void accept(Consumer<Handshake> accepted) {
         ServerSocketChannel from = server;
         accepting = Threads.start("replication accepts", () -> loop(from, accepted));
@@ -154,10 +153,10 @@ public final class Endpoint {
     }
 
     /**
-     * Calls the peer, each connection on a thread of its own; exactly one of {@code connected} and
-     * {@code failed} is told the end.
+     * Connects to the peer, with one thread for each connection. Exactly one of {@code connected}
+     * and {@code failed} is called at the end.
      *
-     * @return to abandon it
+     * @return a handle to abandon the attempt
      */
     public ConnectAttempt call(Consumer<Handshake> connected, Consumer<String> failed) {
         var call = new ConnectAttempt(connected, failed, report::note);
@@ -176,7 +175,7 @@ public final class Endpoint {
             HandshakeSeals by = seals;
             ScheduledFuture<?> deadline = deadline(socket);
             options(socket);
-            // Not from another address of the same network, which may go.
+            // The kernel might choose another address of the network, which may be removed.
             socket.bind(new InetSocketAddress(by.settings().listen().getAddress(), 0));
             socket.connect(by.settings().peer());
             call.greeted(Handshake.call(socket, by, lane), deadline);
@@ -187,8 +186,8 @@ public final class Endpoint {
     }
 
     /**
-     * Says why a connection failed. The exception of a socket that {@link #deadline} has closed
-     * does not.
+     * Describes a failure. A socket that {@link #deadline} has closed throws an exception without a
+     * message.
      */
     private static String words(Exception failed) {
         return failed instanceof AsynchronousCloseException
@@ -197,12 +196,12 @@ public final class Endpoint {
     }
 
     /**
-     * Sets the options of a socket. The sizes of its buffers are left to the kernel, which makes
-     * them larger than anybody may ask for.
+     * Sets the socket options. The buffer sizes are left to the kernel, whose autotuning exceeds
+     * what a program may request.
      */
     private void options(SocketChannel socket) throws IOException {
         socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
-        // One of several may have nothing to say for long: firewalls forget it.
+        // One of several connections may be idle for so long that a firewall drops it.
         socket.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
         socket.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, KEEPALIVE_SECONDS);
     }

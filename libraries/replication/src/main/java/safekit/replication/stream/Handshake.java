@@ -32,10 +32,10 @@ import safekit.core.protocol.wire.SignalCodec;
 import safekit.replication.settings.ReplicationSettings;
 
 /**
- * Exchanges the three handshakes with which a connection begins (docs/protocol/stream.md): call,
- * answer, and confirmation. The confirmation repeats a fresh number of the answer. Without it,
- * somebody could record a call and send it again, to take the place of the present stream. If there
- * is a key, both nodes also agree on a new key for the connection.
+ * The three-way handshake of a connection (docs/protocol/stream.md): call, answer and confirmation.
+ * The confirmation repeats a fresh nonce from the answer, so that a replayed call cannot replace
+ * the current stream. If there is a shared key, the nodes also agree on a new key for the
+ * connection.
  */
 public final class Handshake {
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -77,7 +77,7 @@ public final class Handshake {
         return RANDOM.nextLong();
     }
 
-    /** Greets as the node that calls. */
+    /** Runs the client's side of the handshake. */
     public static Handshake call(SocketChannel socket, HandshakeSeals seals, Lane lane)
             throws IOException, Refused {
         var handshake = new Handshake(socket, seals, lane);
@@ -92,8 +92,8 @@ public final class Handshake {
     }
 
     /**
-     * Greets as the node that is called: waits for the call, answers it, and waits for the
-     * confirmation. A caller that is refused is told why.
+     * Runs the server's side: waits for the call, answers it, and waits for the confirmation. A
+     * refused client is sent the reason.
      */
     static Handshake answer(SocketChannel socket, HandshakeSeals seals)
             throws IOException, Refused {
@@ -117,9 +117,9 @@ public final class Handshake {
     }
 
     /**
-     * The key of this connection, null when nothing is sealed.
+     * The key of this connection; null without encryption.
      *
-     * @param theirs of the two the one of the peer
+     * @param theirs the one of the two messages that the peer has sent
      */
     private @Nullable ClusterKey agreed(Hello call, Hello answer, Hello theirs) throws Refused {
         ClusterKey key = settings.key();
@@ -245,10 +245,10 @@ public final class Handshake {
         }
     }
 
-    /** Reads one frame, and nothing behind it, because that belongs to the stream. */
+    /** Reads one frame, and nothing after it, because that belongs to the stream. */
     private Hello.Received receive() throws IOException, Refused {
         fill(0, FrameWriter.HEADER);
-        boolean whole = frames.next(in); // Refuses what cannot become a frame of ours.
+        boolean whole = frames.next(in); // Rejects an invalid header.
         int length = 4 + in.getInt(0);
         if (length > ROOM) {
             throw new Refused(Refusal.Reason.MALFORMED, "a greeting longer than 4 KiB");

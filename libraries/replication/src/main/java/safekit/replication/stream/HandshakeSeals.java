@@ -10,8 +10,8 @@ import safekit.core.protocol.wire.Seals;
 import safekit.replication.settings.ReplicationSettings;
 
 /**
- * Seals the handshakes of a process with the cluster key, if there is one. A sequence number, and
- * so a nonce, is used once by all connections together. Thread-safe.
+ * Encrypts and authenticates the handshakes of a process with the cluster key, if there is one. All
+ * connections share one sequence counter, so no nonce is used twice. Thread-safe.
  */
 public final class HandshakeSeals {
     private final ReplicationSettings settings;
@@ -28,7 +28,7 @@ public final class HandshakeSeals {
         writing = toRead();
     }
 
-    /** Makes seals with other settings that go on with this process's sequence numbers. */
+    /** Makes seals with other settings that continue with this process's sequence numbers. */
     HandshakeSeals by(ReplicationSettings next) {
         return new HandshakeSeals(next, sequence);
     }

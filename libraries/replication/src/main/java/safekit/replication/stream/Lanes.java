@@ -13,7 +13,7 @@ import java.util.List;
  * writes.
  */
 public final class Lanes implements ByteChannel {
-    /** After so many bytes it is the next connection's turn. This is part of the protocol. */
+    /** After this many bytes it is the next connection's turn. This is part of the protocol. */
     public static final int STRIPE = 64 << 10;
 
     private final List<SocketChannel> sockets;

@@ -22,16 +22,16 @@ import safekit.linux.sys.ResourceLimits;
  */
 public final class Link {
     /**
-     * Is told what happens on a connection. All calls but {@link #roomMade} come on the thread that
-     * reads.
+     * Receives the events of a connection. All methods but {@link #roomMade} are called on the
+     * reader thread.
      */
     interface User {
         /** The session whose frames are taken; 0 when there is none. */
         long session();
 
         /**
-         * Takes a frame, which lies in the buffer where the reader says. May wait; then the sender
-         * waits, too.
+         * Handles a frame, whose position in the buffer the reader gives. Blocking here applies
+         * backpressure to the sender.
          */
         void frame(Link link, FrameReader frame, ByteBuffer bytes) throws Refused;
 
@@ -45,13 +45,10 @@ public final class Link {
         void roomMade();
     }
 
-    /**
-     * If more bytes than this wait, the thread of the link sends them, because the caller has
-     * better things to do.
-     */
+    /** Above this many queued bytes, the link's writer thread sends them instead of the caller. */
     private static final int DIRECT_MAX = 64 << 10;
 
-    /** {@link #flushLater} collects so many bytes, for at most so long. */
+    /** {@link #flushLater} batches up to this many bytes, for at most {@link #BATCH_NANOS}. */
     private static final int BATCH_BYTES = 256 << 10;
 
     private static final long BATCH_NANOS = 2_000_000;
@@ -59,7 +56,7 @@ public final class Link {
     private static final int DIRECT_TURNS = 2;
     private static final int PIECE = 128 << 10;
 
-    /** After so many small reads a large buffer is given up. */
+    /** After this many small reads a large buffer is given up. */
     private static final int SMALL_READS = 1000;
 
     private final ByteChannel channel;
@@ -91,10 +88,10 @@ public final class Link {
     private volatile long writingSince;
 
     /**
-     * Makes a link of a connection after its handshakes.
+     * Wraps a connection after its handshake.
      *
-     * @param name of its threads
-     * @param packet bytes of payload from which on a frame takes no further operation
+     * @param name the prefix of its thread names
+     * @param packet the payload size at which a frame takes no further operation
      */
     Link(Handshake handshake, User user, Traffic traffic, String name, int packet) {
 
@@ -153,7 +150,7 @@ public final class Link {
     }
 
     /**
-     * Whether the queue is so long that a copy should wait and leave the rest to the application.
+     * Whether the queue is so long that a resync should wait and leave the rest to the application.
      */
     public boolean busy() {
         return outbox.busy();

@@ -21,7 +21,7 @@ public final class Outbox {
     private static final int ROOM = 16 << 20;
     private static final int BUSY = ROOM / 4;
 
-    /** Each payload is followed by so many bytes that protect the frame. */
+    /** Each payload is followed by this many bytes that protect the frame. */
     private static final int TRAILER = 16;
 
     private static final int ACK_BYTES = 18;
@@ -51,9 +51,7 @@ public final class Outbox {
     private boolean closed;
 
     /**
-     * Makes an empty queue.
-     *
-     * @param packet bytes of payload from which on a frame takes no further operation
+     * @param packet the payload size at which a frame takes no further operation
      */
     Outbox(FrameWriter writer, int packet) {
         this.writer = writer;

@@ -11,9 +11,9 @@ import safekit.core.protocol.bytes.Refusal;
 import safekit.core.protocol.bytes.Refused;
 
 /**
- * Keeps greeted connections until all connections of their stream are there. Those of a later call
- * take their place. The thread that brings the last one goes on with the stream, so no thread
- * waits. Thread-safe.
+ * Collects connections after their handshakes until their stream is complete. The connections of a
+ * later attempt replace them. The thread that adds the last one continues with the stream, so no
+ * thread waits. Thread-safe.
  */
 final class WaitingConnections {
     /** A connection that waits, and the deadline that closes it. */
@@ -22,9 +22,9 @@ final class WaitingConnections {
     private final List<Waiting> waiting = new ArrayList<>();
 
     /**
-     * Takes a greeted connection. Its deadline is cancelled when its stream is complete.
+     * Adds a connection after its handshake. Its deadline is cancelled when its stream is complete.
      *
-     * @return the first connection with the channel of all when this was the last one
+     * @return if this was the last connection, the first one's handshake with the combined channel
      */
     synchronized Optional<Handshake> add(Handshake handshake, ScheduledFuture<?> deadline)
             throws IOException, Refused {

@@ -1,9 +1,10 @@
 /**
- * Bytes between the two nodes: connections, handshakes, frames, queues (docs/protocol/stream.md).
+ * The transport between the two nodes: connections, handshakes, frames and queues
+ * (docs/protocol/stream.md).
  *
- * <p>An {@code Endpoint} calls and is called; each {@code ConnectAttempt} greets ({@code
- * Handshake}); several connections of one call are gathered ({@code WaitingConnections}) and are
- * the {@code Lanes} of a {@code Link}, which sends what is in its {@code Outbox}. A {@code
- * Connection} is the link of now.
+ * <p>An {@code Endpoint} accepts connections, and opens them in a {@code ConnectAttempt}. After
+ * each {@code Handshake}, {@code WaitingConnections} collects the connections of a stream, and
+ * {@code Lanes} combines them into the channel of a {@code Link}, which sends the frames in its
+ * {@code Outbox}. {@code Connection} holds the current link.
  */
 package safekit.replication.stream;

@@ -11,12 +11,12 @@ import safekit.linux.sys.CallFailed;
 import safekit.linux.sys.Errno;
 
 /**
- * Says in words for an administrator why something could not be done with replicated files.
+ * Explains to an administrator why something could not be done with replicated files.
  *
  * @param directories path of each replicated directory
  */
 public record Causes(TreeAccess tree, IntFunction<String> directories) {
-    /** With so many free bytes, the disk is not too full for a name or an extended attribute. */
+    /** With this many free bytes, the disk is not too full for a name or an extended attribute. */
     private static final long ROOM = 4 << 20;
 
     /** The reason without the file, for messages that name the file themselves. */

@@ -15,9 +15,8 @@ import safekit.linux.sys.Memory;
 import safekit.linux.sys.Scratch;
 
 /**
- * Reads and writes the extended attributes of an open file, with access lists and capabilities, but
- * without those of SafeKit itself. A file system that cannot hold an attribute counts as one
- * without it.
+ * Reads and writes the extended attributes of an open file, with ACLs and capabilities, but without
+ * those of SafeKit itself. A file system that cannot hold an attribute counts as one without it.
  */
 public final class ExtendedAttributes {
     private static final int LENGTHS = 6;
@@ -59,7 +58,7 @@ public final class ExtendedAttributes {
     static int replace(int descriptor, List<ExtendedAttribute> wanted) throws IOException {
         List<ExtendedAttribute> present = of(descriptor);
         for (ExtendedAttribute one : present) {
-            if (!wanted.contains(one)) { // First: the room of a file for all of them is small.
+            if (!wanted.contains(one)) { // Remove before setting: xattr space per inode is limited.
                 remove(descriptor, one.name());
             }
         }
@@ -81,7 +80,7 @@ public final class ExtendedAttributes {
         return (int) HandleTree.checkAct(result, what);
     }
 
-    /** Removes an attribute. A label that the kernel does not give up stays. */
+    /** Removes an attribute. An SELinux label that the kernel refuses to remove stays. */
     static int remove(int descriptor, Bytes name) throws IOException {
         int result = LowerFile.removeExtended(descriptor, name.toArray());
         return keepsLabel(name, result) ? 0 : (int) HandleTree.checkAct(result, words(name));

@@ -25,7 +25,7 @@ import safekit.linux.sys.Scratch;
 public final class FilePaths {
     private static final byte[] DELETED = " (deleted)".getBytes(StandardCharsets.US_ASCII);
 
-    /** So many paths are remembered. They need some MB. */
+    /** This many paths are remembered. They need some MB. */
     private static final int FOUND_MAX = 10_000;
 
     /** The paths that searches have found. The one that was used last is at the end. */
@@ -53,9 +53,9 @@ public final class FilePaths {
     }
 
     /**
-     * Finds the path from what the kernel says about the open root and file. When a file is open by
-     * a name that is gone, the kernel adds "(deleted)", even if the file has other names. But a
-     * real name may end so, too.
+     * Derives the path from the kernel's paths of the open root and file. If the file was opened by
+     * a name that no longer exists, the kernel appends "(deleted)", even if the file has other
+     * names. A real name may have that suffix too.
      */
     Optional<Path> of(TreeAccess tree, FileId file, byte[] root, byte[] place) throws IOException {
         Optional<Path> said = below(FileId.root(HandleTree.directory(file)), root, place);
@@ -92,8 +92,8 @@ public final class FilePaths {
     }
 
     /**
-     * Splits a path of the kernel into names. Returns none when a name is too long, because
-     * "(deleted)" is behind it.
+     * Splits a kernel path into names. Returns none if the suffix "(deleted)" makes a name too
+     * long.
      */
     private static List<Name> names(byte[] place, int start) {
         var names = new ArrayList<Name>();

@@ -4,10 +4,10 @@ import safekit.linux.file.FileFlags;
 import safekit.linux.sys.Files;
 
 /**
- * A file whose flags of chattr(1) are lifted until this is closed.
+ * Keeps the chattr(1) flags of a file cleared until it is closed.
  *
- * @param flags that forbade changes, 0 = none
- * @param descriptor by which they are set again, also when the file has no name any more; -1 = none
+ * @param flags the flags that forbade changes; 0 if none
+ * @param descriptor used to restore them, even if the file has lost its name; -1 if none
  */
 public record LiftedFlags(int flags, int descriptor) implements AutoCloseable {
     static final LiftedFlags NONE = new LiftedFlags(0, -1);

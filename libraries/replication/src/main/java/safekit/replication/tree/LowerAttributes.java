@@ -19,10 +19,10 @@ final class LowerAttributes {
     private LowerAttributes() {}
 
     /**
-     * Sets what the mask names, permissions after the owner: 0, or the negated errno. The kernel
-     * takes the capabilities from a file whose owner is set. That is right for a chown of the
-     * application, which took them on the primary too; {@link Operation.Mask#EQUAL} together only
-     * make a file equal, and leave them.
+     * Sets the attributes in the mask, the permissions after the owner. Returns 0 or a negated
+     * errno. The kernel drops a file's capabilities when its owner is set. That is right for the
+     * application's chown, which has dropped them on the primary too. The full mask {@link
+     * Operation.Mask#EQUAL} only makes the copies equal, so it preserves them.
      */
     static int set(int descriptor, int mask, Attributes attributes, Moment accessed) {
         int result = 0;

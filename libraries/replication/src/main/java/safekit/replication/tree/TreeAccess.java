@@ -61,7 +61,7 @@ public interface TreeAccess {
         private Modes() {}
     }
 
-    /** Whether a file may have names that are not there for the replication. */
+    /** Whether a file may have names that are excluded from replication. */
     default boolean hidesNames() {
         return false;
     }
@@ -69,7 +69,7 @@ public interface TreeAccess {
     /**
      * A file without a name.
      *
-     * @param kept it exists as long as this is not closed, or when it has got a name
+     * @param kept closing it deletes the file, unless the file has a name by then
      */
     record Unnamed(FileId id, Closeable kept) {}
 
@@ -79,7 +79,7 @@ public interface TreeAccess {
     /** The id of a file that the file system names by inode number and generation. */
     FileId id(int directory, long inode, long generation);
 
-    /** Reads the file's present attributes. */
+    /** Reads the file's current attributes. */
     Node stat(FileId file) throws IOException;
 
     /** The file when it is still there and has a name. */
@@ -99,10 +99,10 @@ public interface TreeAccess {
     Optional<Node> lookup(FileId parent, Name name) throws IOException;
 
     /**
-     * Some names of a directory.
+     * One page of a directory listing.
      *
      * @param names sorted
-     * @param end up to here all were looked at; null = there are no more behind
+     * @param end the last name that the page covers; null on the last page
      */
     record Names(List<Name> names, @Nullable Name end) {}
 
@@ -122,14 +122,14 @@ public interface TreeAccess {
         }
     }
 
-    /** Is told each name of a directory, and returns whether it wants more. */
+    /** Receives each name of a directory, and returns whether to continue. */
     interface Visit {
         boolean name(Name name) throws IOException;
     }
 
     /**
      * Visits the names of all directories, and of the files with a wanted number, in any order. The
-     * files themselves are not looked at, so there may be names that {@link #lookup} does not know.
+     * files themselves are not examined, so there may be names that {@link #lookup} does not know.
      */
     void visit(FileId directory, LongPredicate wanted, Visit visit) throws IOException;
 
@@ -201,16 +201,16 @@ public interface TreeAccess {
     /** Sets the size. */
     void truncate(FileId file, long size) throws IOException;
 
-    /** Makes a file of the type in the mode, with owner, permissions and modification time. */
+    /** Creates a file of the type in the mode, with owner, permissions and modification time. */
     Node create(Entry at, Attributes attributes, long device, Bytes target) throws IOException;
 
     /**
-     * Makes a file as {@link #create} does, but only the owner of this process may use it until it
-     * gets its attributes.
+     * Creates a file as {@link #create} does, but only the owner of this process may use it until
+     * it gets its attributes.
      */
     Node make(Entry at, int mode, long device, Bytes target) throws IOException;
 
-    /** Makes a regular file without a name in the file system of this directory. */
+    /** Creates a regular file without a name in the file system of this directory. */
     Unnamed createUnnamed(FileId directory, Attributes attributes) throws IOException;
 
     /** Gives a file one more name. */

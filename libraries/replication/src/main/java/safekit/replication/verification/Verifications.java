@@ -93,7 +93,8 @@ public final class Verifications {
             String why = new Causes(tree, report::path).of(failed);
             report.note("the verification failed: " + why);
             result = new Signal.Verified(number, 0, 0, "the primary: " + why);
-        } catch (RuntimeException | Error bug) { // The application's data are served on.
+        } catch (RuntimeException
+                | Error bug) { // A failed verification must not stop the application.
             report.note("the verification failed: " + trace(bug));
             result = new Signal.Verified(number, 0, 0, "the primary failed: " + bug);
         }

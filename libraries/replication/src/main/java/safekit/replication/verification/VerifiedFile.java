@@ -18,13 +18,13 @@ import safekit.replication.tree.TreeAccess;
 final class VerifiedFile {
     private static final Digests NO_DATA = Digests.copyOf(new long[0]);
 
-    /** At most so many names are sent at once. */
+    /** At most this many names are sent at once. */
     private static final int MOST = 4000;
 
     /**
      * What was read of one file.
      *
-     * @param rest where the file goes on
+     * @param rest where the file continues
      * @param bytes of data
      */
     record Read(
@@ -37,7 +37,7 @@ final class VerifiedFile {
     private final int zone;
     private final ZoneDigests zones = new ZoneDigests();
 
-    /** Prepares to read so many bytes of a file at a time, in whole blocks. */
+    /** Prepares to read this many bytes of a file at a time, in whole blocks. */
     VerifiedFile(TreeAccess tree, int zone) {
         this.tree = tree;
         this.zone = Math.max(1, zone / BlockCompare.COARSE) * BlockCompare.COARSE;
@@ -72,7 +72,7 @@ final class VerifiedFile {
                 spot.name().isPresent()
                         ? tree.lookup(spot.directory(), spot.name().get())
                         : tree.find(spot.directory());
-        return node.filter(one -> one.id().equals(spot.file())); // Only that is held still.
+        return node.filter(one -> one.id().equals(spot.file())); // Only that file is locked.
     }
 
     private Read read(Verifier.Spot spot, TreeAccess.Node node, boolean again) throws IOException {

@@ -22,7 +22,7 @@ import safekit.replication.tree.TreeAccess;
 
 /**
  * Does a verification on the primary. It sends the attributes of each file and the hashes of its
- * data. Nothing of that can change while it is read, so both nodes look at the same moment of the
+ * data. Nothing of that can change while it is read, so both nodes examine the same moment of the
  * stream. What differs is compared once more before the secondary reports it. One thread runs it;
  * answers come on the thread that reads the stream.
  */
@@ -171,7 +171,7 @@ final class Verifier {
         }
     }
 
-    /** Compares one zone of each file. Returns where the longer files go on. */
+    /** Compares one zone of each file. Returns where the longer files continue. */
     private List<Spot> zones(List<Spot> spots, boolean again, List<Spot> differing)
             throws IOException, Cancelled {
         var holds = new ArrayList<ChangeLocks.Hold>();

@@ -1,6 +1,6 @@
 /**
- * {@code rfsverify}: the primary compares everything with the secondary while both go on, and
- * changes nothing. {@code Verifications} are asked for and answered, a {@code Verifier} walks
- * through the directories, a {@code VerifiedFile} is one file of them.
+ * {@code rfsverify}: the primary compares all files with the secondary's during normal operation,
+ * and changes nothing. {@code Verifications} handles the requests, a {@code Verifier} walks the
+ * directories, and {@code VerifiedFile} reads the files.
  */
 package safekit.replication.verification;

@@ -3,14 +3,17 @@ package safekit.core.ha.balance;
 import safekit.core.config.IpAddress;
 
 /**
- * Writes the rules for ARP and neighbour discovery messages that this node sends about virtual
- * addresses. When the node itself looks for a client, it must not ask in the name of a virtual
- * address: each client that hears the question would take this node for the only owner of the
- * address. Under {@code vmac_invisible} the node's answers name the virtual MAC address.
+ * Writes the rules for the ARP and neighbour discovery messages that this node sends about virtual
+ * IP addresses. The node's own requests must not have a virtual IP address as their source, or each
+ * client that receives one would take this node for its only owner. Under {@code vmac_invisible},
+ * the node's replies carry the virtual MAC address.
  */
 record ArpRules(Plan plan, StringBuilder text) {
 
-    /** The nftables expression for a question for the MAC address of this virtual address. */
+    /**
+     * The nftables expression that matches an ARP request or neighbour solicitation for this
+     * address.
+     */
     static String question(IpAddress address) {
         return address.isSix()
                 ? "icmpv6 type nd-neighbor-solicit @th,64,128 " + hex(address)

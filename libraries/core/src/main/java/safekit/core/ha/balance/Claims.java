@@ -16,7 +16,7 @@ import safekit.core.ha.farm.Buckets;
  * <p>Two nodes can have the same connection. A client may lose its connection silently and begin a
  * new one from the same port; then the old node still has the dead one. And when a farm was split
  * by its network, several parts may have answered one client. The node that owned the bucket until
- * now has the living connection, because the bucket's owner gets each new one. If no claimant owned
+ * now has the live connection, because the bucket's owner gets each new one. If no claimant owned
  * the bucket, the node with the lowest number keeps the connection. Immutable.
  */
 public final class Claims {
@@ -35,9 +35,9 @@ public final class Claims {
     }
 
     /**
-     * The connections that a node must tell to the others: those whose bucket belongs to another
-     * node, and those that another node claimed too. A connection that another node has by the rule
-     * above is left out.
+     * The connections that a node must announce: those whose bucket belongs to another node, and
+     * those that another node has claimed too. A connection that the rule above gives to another
+     * node is left out.
      *
      * @param connections all connections of this node
      * @param known which node has which connection, as all nodes have agreed last

@@ -33,7 +33,7 @@ public final class Flows {
     }
 
     /**
-     * Whether this node answers a client that asks for the MAC address of a virtual address; see
+     * Whether this node answers a client that asks for the MAC address of a virtual IP address; see
      * {@link Plan#asked}.
      */
     public static boolean answers(

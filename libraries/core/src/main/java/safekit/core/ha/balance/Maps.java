@@ -68,8 +68,8 @@ public final class Maps {
     }
 
     /**
-     * Forgets which clients began anew from the same port, so that {@link #kept} decides about them
-     * again. This is right only after all nodes have told which connections they have now.
+     * Forgets which clients have reconnected from the same port, so that {@link #kept} applies to
+     * them again. This is correct only after all nodes have announced their current connections.
      */
     public static String bound(Plan plan) {
         return "flush set netdev %1$s again4%nflush set netdev %1$s again6%n"

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import safekit.core.config.IpAddress;
 
 /**
- * A node of the farm as the other nodes see it on the network of the virtual addresses.
+ * A node of the farm as the other nodes see it on the network of the virtual IP addresses.
  *
  * @param node its number in the order of the cluster
  * @param mac six pairs of hexadecimal digits; {@link #NOWHERE} while the node has no interface

@@ -5,8 +5,8 @@ import safekit.core.config.IpAddress;
 /**
  * A TCP connection that stays with its node although its bucket has another owner now.
  *
- * @param address the virtual address
- * @param port the port of the virtual address
+ * @param address the virtual IP address
+ * @param port the port of the virtual IP address
  * @param client the client's address, of the same family
  * @param clientPort the client's port
  * @param node the node that has the connection, in the order of the cluster

@@ -13,7 +13,7 @@ import safekit.core.config.module.address.Group;
  * @param directed true for {@code vmac_directed}, false for {@code vmac_invisible}
  * @param virtualMac the MAC address that all nodes answer with when not directed, six pairs of
  *     hexadecimal digits
- * @param addresses the virtual addresses
+ * @param addresses the virtual IP addresses
  * @param rules the rules of all groups in the order of the file, one for each address that they
  *     name
  * @param groups how many groups there are
@@ -63,7 +63,7 @@ public record Plan(
 
     /**
      * The group that decides which node answers when a client asks for the MAC address of this
-     * virtual address; -1 when all nodes answer.
+     * virtual IP address; -1 when all nodes answer.
      */
     int asked(IpAddress address) {
         return rules.stream()

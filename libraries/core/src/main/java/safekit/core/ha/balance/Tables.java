@@ -7,10 +7,10 @@ import safekit.core.config.module.address.Group;
 
 /**
  * Writes the fixed part of a farm's rules as text for {@code nft -f}: how the traffic of the
- * virtual addresses is shared out. The text is one transaction and replaces all rules of the same
- * name.
+ * virtual IP addresses is shared out. The text is one transaction and replaces all rules of the
+ * same name.
  *
- * <p>A packet for a virtual address is hashed to a bucket, and a map says which node owns the
+ * <p>A packet for a virtual IP address is hashed to a bucket, and a map says which node owns the
  * bucket. With {@code vmac_directed} the node that gets the packet keeps it or sends it on to the
  * owner. A node takes every packet that another node sends on, so two nodes with different maps
  * never lose a packet or send it in a circle. With {@code vmac_invisible} each node gets every
@@ -24,9 +24,9 @@ public final class Tables {
     private static final String SIX = "ip6 daddr . tcp dport . ip6 saddr . tcp sport";
 
     /**
-     * How many ICMP errors a node copies to the others. Each of them gets every error, and anybody
-     * can send errors, so there must be a limit. Discovery of the path's MTU needs one error for
-     * each client behind a narrow line, and another one when the first is lost.
+     * The rate limit for ICMP errors that a node copies to the others. Every node gets every error,
+     * and anybody can send them. Path MTU discovery needs one error for each client behind a small
+     * MTU, and another if the first is lost.
      */
     private static final String MOST_ERRORS = "200/second burst 200 packets";
 
@@ -186,7 +186,7 @@ public final class Tables {
 
     /**
      * Writes the rules for connections that stay with a node although their bucket has another
-     * owner. When a client begins anew from the same port, that no longer holds for it.
+     * owner. When a client starts over from the same port, that no longer holds for it.
      */
     private void kept(String flow, String family) {
         String node = "meta mark set %s map @kept%s".formatted(flow, family);
@@ -195,8 +195,8 @@ public final class Tables {
     }
 
     /**
-     * ICMP packets: the node that gets a question answers it, and errors go to the node that has
-     * the connection.
+     * ICMP: the node that receives an echo request replies, and errors go to the node that has the
+     * connection.
      */
     private void control(boolean six) {
         if (!plan.directed()) {
@@ -311,8 +311,8 @@ public final class Tables {
     }
 
     /**
-     * Questions for the MAC address of a virtual address: only the node that owns the client's
-     * bucket answers.
+     * ARP requests and neighbour solicitations: only the node that owns the client's bucket
+     * replies.
      */
     private void questions(IpAddress address) {
         int group = plan.asked(address);

@@ -34,7 +34,7 @@ public final class ActiveClasses {
         this.last = last;
     }
 
-    /** Applies {@code errd enable}. A class with a name of its own begins anew by it. */
+    /** Applies {@code errd enable}, which starts a new activation of a custom class. */
     public ActiveClasses enable(String name) {
         var rest = new TreeSet<>(suspended);
         rest.remove(name);
@@ -55,8 +55,8 @@ public final class ActiveClasses {
     }
 
     /**
-     * A number that is different for each activation of the class; 0 while the class is not active.
-     * Who monitors a process begins anew when the number changes.
+     * A number that is different for each activation of the class; 0 while it is not active.
+     * Process monitoring restarts when the number changes.
      */
     public long number(String name, Windows windows) {
         if (suspended.contains(name)) {

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a running module must end and begin when it gets another list of checkers or monitored
- * processes. An entry that both lists contain unchanged goes on undisturbed, whatever its position.
+ * What a running module must stop and start when its list of checkers or monitored processes
+ * changes. An entry that is in both lists keeps running, whatever its position.
  *
  * @param ended the entries that only the old list has
  * @param begun the entries that only the new list has

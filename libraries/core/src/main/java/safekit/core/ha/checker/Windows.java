@@ -7,8 +7,8 @@ import java.util.TreeMap;
 /**
  * Says which classes of checkers and monitored processes are active while the scripts of a module
  * run. A class is active during its <i>window</i>: {@code pre} from the end of prestart to the
- * begin of poststop, each other class from the end of {@code start_<class>} to the begin of {@code
- * stop_<class>}. Immutable.
+ * beginning of poststop, each other class from the end of {@code start_<class>} to the beginning of
+ * {@code stop_<class>}. Immutable.
  */
 public final class Windows {
     /** The class that is active as long as the module runs, whatever its state. */

@@ -12,7 +12,7 @@ import safekit.core.ha.failover.RuleScanner.Token;
  * {@code &&}, then {@code ||}. A resource alone means that it is up.
  */
 final class ConditionParser {
-    /** How many parentheses and negations may stand within each other. */
+    /** The maximum nesting depth of parentheses and negations. */
     private static final int DEPTH_MAX = 100;
 
     /**

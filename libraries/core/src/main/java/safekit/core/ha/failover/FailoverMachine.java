@@ -21,11 +21,11 @@ import safekit.core.base.Check;
  * 15 s  still down: Action restart from failover rule t_web
  * </pre>
  *
- * <p>If tcp.web is up at 10 s, or a rule with a stronger action is true then, the 15 s begin anew.
+ * <p>If tcp.web is up at 10 s, or a rule with a stronger action is true then, the 15 s start over.
  * A module that starts does not wait so long: a wait rule that is true holds it in WAIT NotReady at
- * once, and when no wait rule is true any longer it goes on at once.
+ * once, and when no wait rule is true any longer it continues at once.
  *
- * <p>Times are milliseconds of any clock that only goes forward.
+ * <p>Times are milliseconds of a monotonic clock.
  */
 public final class FailoverMachine {
     private static final Verdict NOTHING = new Verdict.Nothing();
@@ -142,7 +142,7 @@ public final class FailoverMachine {
     }
 
     /**
-     * Since when this rule has won without a break. The time begins anew when another rule won
+     * Since when this rule has won without a break. The time starts over when another rule won
      * before, and also when the evaluation comes more than a period late: then this node was paused
      * and cannot know whether the rule was true meanwhile.
      */

@@ -2,10 +2,9 @@ package safekit.core.ha.failover;
 
 /**
  * Counts the automatic restart, stopstart and wait actions of a module, so that a fault that no
- * restart cures does not restart the application for ever (docs/manual/failover-rules.md). The
- * count survives the automatic start that follows a stopstart, and a restart of the process, so the
- * node keeps it on disk. Times are seconds since 1970. If the clock is set back, a new window
- * begins.
+ * restart cures does not restart the application forever (docs/manual/failover-rules.md). The count
+ * survives the automatic start that follows a stopstart, and a restart of the process, so the node
+ * keeps it on disk. Times are seconds since 1970. If the clock is set back, a new window begins.
  *
  * @param initEpochSeconds when the current window began; the value of {@code heart.stopstartloop}
  * @param count how many actions were counted in the window
@@ -37,7 +36,7 @@ public record LoopCounter(long initEpochSeconds, int count, long lastEpochSecond
     }
 
     /**
-     * Counts one action, as {@code safekit incloop} does. When the window is over, this action
+     * Counts one action, as {@code safekit incloop} does. When the window has ended, this action
      * begins a new one.
      */
     public Counted increment(long nowEpochSeconds, LoopLimit limit) {

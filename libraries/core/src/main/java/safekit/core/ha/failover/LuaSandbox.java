@@ -60,7 +60,7 @@ final class LuaSandbox {
 
     /**
      * The forbidden functions of {@code string}: {@code dump}, and those that match a pattern,
-     * which can take for ever within one step.
+     * which can take forever within one step.
      */
     private static final List<String> PATTERNS = List.of("dump", "find", "gmatch", "gsub", "match");
 

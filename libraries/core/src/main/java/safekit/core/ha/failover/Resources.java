@@ -20,7 +20,7 @@ public final class Resources {
     /** The resource does not work. */
     public static final String DOWN = "down";
 
-    /** The other node is silent or its module is stopped. */
+    /** The other node is unreachable or its module is stopped. */
     public static final String UNKNOWN = "unknown";
 
     /** No resource has a value yet. */
@@ -53,7 +53,8 @@ public final class Resources {
     }
 
     /**
-     * The same resources with those that the other node told last; empty when that node is silent.
+     * The same resources with those that the other node told last; empty when that node is
+     * unreachable.
      */
     public Resources withRemote(Map<String, String> values) {
         return new Resources(local, new TreeMap<>(values));

@@ -60,7 +60,7 @@ public final class RuleBook {
 
     /**
      * Replaces the rules. If a rule was true for a while and is also among the new ones, its time
-     * goes on.
+     * continues.
      */
     public void reconfigure(RuleSet others) {
         rules = others;
@@ -71,7 +71,7 @@ public final class RuleBook {
     /**
      * Evaluates the rules and tells what has changed.
      *
-     * @param nowMillis the time of any clock that only goes forward
+     * @param nowMillis the time of a monotonic clock
      * @param starting whether a rule may hold the module in WAIT
      * @param ready whether the module runs and is Ready
      * @param checkersOn false after {@code safekit checker off}
@@ -90,8 +90,8 @@ public final class RuleBook {
         if (verdict instanceof Verdict.Act act) {
             tell(act, resources);
             if (act.action() == RuleAction.wakeup) {
-                // A resource without a value must hold the start before the rule lets the start go
-                // on.
+                // Report untested resources first, so that they hold the start once the rule
+                // releases it.
                 verdict =
                         machine.step(memory, nowMillis, Situation.STARTING, checkersOn, resources)
                                 .verdict();
@@ -99,8 +99,8 @@ public final class RuleBook {
             }
             apply(situation, act);
         }
-        // Only after apply has told which rule holds the start: between the two calls nothing
-        // would.
+        // After apply has reported the wait rule; otherwise nothing would hold the start in
+        // between.
         awaits(verdict);
         boolean forces = assignments.stream().anyMatch(each -> each.condition().holds(resources));
         if (forces != forced) {

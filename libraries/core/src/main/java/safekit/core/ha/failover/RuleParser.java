@@ -10,7 +10,7 @@ import safekit.core.ha.failover.RuleText.Problem;
 
 /**
  * Reads the failover language. A statement that {@link Statement#text} has printed comes out the
- * same. After an error the parser goes on behind the next semicolon, so that users see all errors
+ * same. After an error the parser continues behind the next semicolon, so that users see all errors
  * at once.
  */
 public final class RuleParser {

@@ -91,7 +91,7 @@ final class RuleScanner {
                 && !text.startsWith(COMMENT, at);
     }
 
-    /** Whether the word goes on with the wildcard of {@code tcp.?} or {@code tcp.*}. */
+    /** Whether the word continues with the wildcard of {@code tcp.?} or {@code tcp.*}. */
     private boolean wildcard() {
         return text.charAt(at - 1) == '.' && "?*".indexOf(text.charAt(at)) >= 0;
     }

@@ -70,7 +70,7 @@ public record RuleSet(
 
     /**
      * Whether a start waits for the first value of these resources. It never waits for resources of
-     * the other node: two nodes that start would wait for each other for ever.
+     * the other node: two nodes that start would wait for each other forever.
      */
     private boolean awaits(ResourcePattern pattern, Resources resources) {
         return resources

@@ -19,7 +19,7 @@ public record RuleText(List<Placed> statements, List<Problem> problems) {
      * Something in the text that cannot be understood, or was probably not meant.
      *
      * @param refused whether the text cannot be used; otherwise this is a warning
-     * @param what what is wrong, as the begin of a sentence
+     * @param what what is wrong, as the beginning of a sentence
      * @param expected what would be right; may be empty
      * @param word a word that may be misspelt; may be empty
      * @param known the words that are right in its place

@@ -15,7 +15,7 @@ public enum Situation {
     STARTING,
     /**
      * A wait rule holds the module in WAIT NotReady: stop rules act, and the built-in rule that
-     * lets the start go on.
+     * lets the start continue.
      */
     BLOCKED,
     /**

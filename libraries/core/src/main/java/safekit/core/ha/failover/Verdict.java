@@ -9,7 +9,7 @@ public sealed interface Verdict {
     /** The label of the built-in rule that lets a module leave WAIT NotReady. */
     String WAKEUP_LABEL = "Implicit_wakeup";
 
-    /** No rule acts, and a start may go on. */
+    /** No rule acts, and a start may continue. */
     record Nothing() implements Verdict {}
 
     /** The start stays in WAIT Transient, because resources of this wait rule have no value yet. */

@@ -13,7 +13,7 @@ import safekit.core.diagnostics.problem.Problem;
  * @param behind the names of running modules that do not use this cluster configuration yet
  * @param peers for each mirror module the position of its other node in the cluster, where known
  * @param installed the ids of all installed modules by name, also of those without configuration; a
- *     node of an older version tells none
+ *     node of an older version sends none
  * @param conditions the state of each module, as text of {@link
  *     safekit.core.diagnostics.status.Condition}
  * @param editions for each module the number of the last configuration that several nodes got at
@@ -147,7 +147,7 @@ public record MemberTable(
      * @param signature of its last configuration, 64 lowercase hexadecimal digits
      * @param shared the settings that all nodes of the module must have alike; {@link
      *     safekit.core.config.compare.SharedSettings} has their names. A node of an older version
-     *     tells none
+     *     sends none
      */
     public record Module(
             String name,

@@ -5,25 +5,24 @@ import java.util.List;
 import safekit.core.base.Check;
 
 /**
- * Decides which nodes belong to a farm or to the cluster now. Each node sends everything that it
- * knows to all others, with each pulse and on every network. So a node counts as alive for all
- * nodes that are connected with it, directly or through others. The living node that comes first in
- * the cluster leads: it decides the {@link View}, and the others use it. If the network is cut into
- * parts, each part has its own leader and view.
+ * Decides which nodes belong to a farm or to the cluster. Each node sends all that it knows to all
+ * others, in each heartbeat (pulse) and on every network, so a node counts as alive for all nodes
+ * that can reach it directly or through others. The first live node of the cluster is the leader:
+ * it decides the {@link View}, and the others adopt it. In a network partition, each part has its
+ * own leader and view.
  *
- * <p>The same events always lead to the same decisions. Times are nanoseconds of a clock that never
- * goes back. If this process was paused, the others do not count as silent during the pause. Not
- * thread-safe.
+ * <p>The decisions are deterministic. Times are nanoseconds of a monotonic clock. A pause of this
+ * process does not count towards the others' timeouts. Not thread-safe.
  */
 public final class Membership {
     /**
-     * What the configuration says.
+     * The configured settings.
      *
      * @param self this node's position in the cluster
      * @param nodes how many nodes there are, 1 to 64
      * @param pulseNanos the time between two pulses
-     * @param leaderLost after how many silent pulses a leader is replaced ({@code mlost_count})
-     * @param followerLost after how many silent pulses another node counts as gone ({@code
+     * @param leaderLost after how many missed heartbeats a leader is replaced ({@code mlost_count})
+     * @param followerLost after how many missed heartbeats another node counts as gone ({@code
      *     slost_count})
      * @param gradual whether traffic moves in stages; without it each view counts at once
      */
@@ -39,7 +38,7 @@ public final class Membership {
             Check.that(self >= 0 && self < nodes, "this node is one of them");
         }
 
-        /** After how many silent pulses any node counts as gone. */
+        /** After how many missed heartbeats any node counts as gone. */
         int mostLost() {
             return Math.max(leaderLost, followerLost);
         }
@@ -77,8 +76,8 @@ public final class Membership {
     private boolean news;
 
     /**
-     * For each node the latest {@link NodeNews#life} that this node has heard from a node which
-     * hears this node too.
+     * For each node, the latest {@link NodeNews#life} received over a link that works in both
+     * directions.
      */
     private final long[] contact;
 
@@ -97,10 +96,10 @@ public final class Membership {
     private long challenge;
 
     /**
-     * A node that has heard no other one yet.
+     * A node that has received no heartbeat yet.
      *
-     * @param life a number that grows from process to process of this node. If others remember a
-     *     greater one of an earlier process, they say so, and this node goes on from there
+     * @param life the first heartbeat counter, which grows from process to process. If other nodes
+     *     report a higher one from an earlier process, this node continues above it
      * @param now the time of the start
      */
     public Membership(Settings settings, long life, long now) {
@@ -131,26 +130,26 @@ public final class Membership {
         return view;
     }
 
-    /** The number of this node's pulses, by which the others know it. */
+    /** This node's heartbeat counter. */
     public long life() {
         return known.life(settings.self());
     }
 
     /**
-     * Whether a node is alive and this {@link NodeNews#life} is one of its recent ones. Otherwise
-     * somebody may be repeating a recorded message.
+     * Whether a node is alive and this {@link NodeNews#life} is recent. Otherwise the message may
+     * be a replay.
      */
     public boolean recent(int node, long life) {
         return alive(node) && life >= contact[node] - patience(node);
     }
 
-    /** Whether this node takes another one, or itself, for alive. */
+    /** Whether this node considers the given node alive. */
     public boolean alive(int node) {
         boolean fresh = running - contactAt[node] <= patience(node) * settings.pulseNanos();
         return node == settings.self() || (contact[node] != 0 && fresh);
     }
 
-    /** All living nodes, bit n = node n. */
+    /** All live nodes, bit n = node n. */
     public long alive() {
         long alive = 0;
         for (int node = 0; node < settings.nodes(); node++) {
@@ -177,7 +176,7 @@ public final class Membership {
         return node;
     }
 
-    /** How many silent pulses this node accepts from another one. */
+    /** How many heartbeats of that node may be missed. */
     private int patience(int node) {
         boolean leads = view.number() > 0 && node == view.leader();
         return leads ? settings.leaderLost() : settings.followerLost();
@@ -224,8 +223,8 @@ public final class Membership {
     }
 
     /**
-     * Whether this node has listened long enough after its start. A node that hears nobody waits as
-     * long as for a silent leader before it leads itself.
+     * Whether this node has listened long enough since its start. Without any heartbeat, it waits
+     * for the leader's timeout before it leads.
      */
     private boolean listened() {
         return view.number() > 0 || running > settings.leaderLost() * settings.pulseNanos();
@@ -253,7 +252,7 @@ public final class Membership {
     }
 
     /**
-     * The highest number of a view that a living node uses, for example one that comes back with
+     * The highest number of a view that a live node uses, for example one that comes back with
      * views of its own; 0 = none is above ours. This node may know of that node only through
      * others, and they do not pass those views on.
      */
@@ -279,9 +278,9 @@ public final class Membership {
     }
 
     /**
-     * The living nodes that do not bring the view into use. They get no traffic, and nobody waits
-     * for them until they do. A node that collects the others' connections may wait for one that it
-     * does not hear, for half of that time.
+     * The live nodes that fail to install the view. They get no traffic and are not waited for
+     * until they do. A node that collects the others' connections may spend half of this timeout
+     * waiting for an unreachable node.
      */
     private long stuck() {
         long patience = 2L * settings.leaderLost() * settings.pulseNanos();
@@ -318,8 +317,7 @@ public final class Membership {
         }
         long heardOfUs = theirs.life(self);
         if (heardOfUs > life()) {
-            // Goes on so far above the old number that nothing counts which others heard of the
-            // earlier process.
+            // Skip far enough ahead that no heartbeat of the earlier process counts as recent.
             own(heardOfUs - life() + settings.mostLost() + 1, installed(), open());
             return;
         }
@@ -347,7 +345,7 @@ public final class Membership {
         boolean newer = theirs.number() > view.number();
         if (leads()) {
             challenge = Math.max(challenge, theirs.number());
-            // A node that begins to lead goes on from the view that the others use.
+            // A node that begins to lead continues from the view that the others use.
             view = view.number() == 0 ? theirs : view;
         } else if (newer && theirs.leader() == leader()) {
             install(theirs, effects);

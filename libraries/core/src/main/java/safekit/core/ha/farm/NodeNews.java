@@ -1,9 +1,9 @@
 package safekit.core.ha.farm;
 
 /**
- * What one node knows of all nodes: the latest that each of them has told, directly or through
- * others. The values are in primitive arrays, because each node hears this from every other one
- * with each pulse. Not thread-safe; the copy in a {@link Pulse} does not change.
+ * The latest state of all nodes that one node has received, directly or through others. The values
+ * are in primitive arrays, because every heartbeat of every node carries them. Not thread-safe; the
+ * copy in a {@link Pulse} does not change.
  */
 public final class NodeNews {
     private final long[] life;

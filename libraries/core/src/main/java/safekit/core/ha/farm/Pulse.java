@@ -1,8 +1,8 @@
 package safekit.core.ha.farm;
 
 /**
- * What each node sends to all others with each pulse: everything that it knows. So nodes that do
- * not hear each other learn it through a third one.
+ * The heartbeat that each node sends to all others. It contains all that the node knows, so nodes
+ * that cannot reach each other are informed through a third one.
  *
  * @param from the sender, by its position in the cluster
  * @param known what the sender knows; it does not change any more

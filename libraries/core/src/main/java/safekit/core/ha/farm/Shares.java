@@ -10,8 +10,8 @@ import java.util.List;
  */
 final class Shares {
     /**
-     * A node with so many times the power of another one gets all of its traffic: a chain of nodes
-     * that replace each other.
+     * A node with this many times the power of another one gets all of its traffic: a chain of
+     * nodes that replace each other.
      */
     private static final int DOMINANCE = 64;
 

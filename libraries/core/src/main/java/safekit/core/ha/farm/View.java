@@ -7,8 +7,8 @@ package safekit.core.ha.farm;
  * @param number grows with each decision, whoever leads; 0 = no decision yet
  * @param leader the node that has decided
  * @param members the nodes that share the traffic, bit n = node n
- * @param before the living nodes that shared the traffic before this change; equal to {@code
- *     members} when nothing moves between living nodes
+ * @param before the live nodes that shared the traffic before this change; equal to {@code members}
+ *     when nothing moves between live nodes
  * @param stage how far the change has come
  */
 public record View(long number, int leader, long members, long before, Stage stage) {
@@ -17,7 +17,7 @@ public record View(long number, int leader, long members, long before, Stage sta
 
     /**
      * How traffic moves from one map of buckets to the next, so that at no moment nobody or the
-     * wrong node answers. Each stage begins when all living nodes have reached the one before. The
+     * wrong node answers. Each stage begins when all live nodes have reached the one before. The
      * positions of the constants are sent: add new ones at the end.
      */
     public enum Stage {
@@ -41,9 +41,9 @@ public record View(long number, int leader, long members, long before, Stage sta
      * Makes the view that follows this one when the leader decides anew.
      *
      * @param by the leader that decides
-     * @param alive the living nodes
+     * @param alive the live nodes
      * @param newMembers the nodes that share the traffic from now on
-     * @param gradual whether traffic moves between living nodes in stages
+     * @param gradual whether traffic moves between live nodes in stages
      */
     View next(long newNumber, int by, long alive, long newMembers, boolean gradual) {
         long sharing = (stage == Stage.SETTLED ? members : before) & alive;

@@ -4,15 +4,14 @@ import safekit.core.ha.generation.SyncPolicy.Kind;
 import safekit.core.ha.generation.SyncPolicy.Stage;
 
 /**
- * Compares what administrators have ordered for the next copy on the node that serves and on the
- * node that wants its data ({@link SyncPolicy}), for example that one holds a restored backup of
- * the other. If the two orders do not fit, the receiver stops: nothing is copied that could leave a
- * difference unnoticed.
+ * Compares the {@link SyncPolicy} of the primary with that of the node that needs a resync, for
+ * example that one holds a restored backup of the other. If the policies conflict, the receiver
+ * stops, because the resync could leave a difference unnoticed.
  */
 public enum Agreement {
     /**
-     * There is no special order: {@link GenerationComparison} compares the ids of the two nodes and
-     * says what is copied.
+     * Neither node has a special policy: {@link GenerationComparison} decides from their ids what
+     * is copied.
      */
     DEFAULT,
     /**
@@ -25,10 +24,10 @@ public enum Agreement {
      * copied.
      */
     SINCE_DATE,
-    /** The two orders do not fit. */
+    /** The policies conflict. */
     BROKEN;
 
-    /** Compares the orders of the two nodes. */
+    /** Compares the policies of the two nodes. */
     public static Agreement of(GenerationRecord sender, GenerationRecord receiver) {
         SyncPolicy from = sender.policy();
         SyncPolicy to = receiver.policy();
@@ -50,7 +49,7 @@ public enum Agreement {
         return from.kind() == Kind.PRIM && from.stage().usable() && same;
     }
 
-    /** Explains in the receiver's log why the two orders do not fit. */
+    /** Explains the conflict, for the receiver's log. */
     public static String why(GenerationRecord sender, GenerationRecord receiver) {
         SyncPolicy from = sender.policy();
         SyncPolicy to = receiver.policy();

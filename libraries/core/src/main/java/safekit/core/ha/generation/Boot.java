@@ -17,7 +17,7 @@ public record Boot(long id, long incarnation) {
     private static final long CLEAN_ID = 0;
     private static final long VOID_ID = -1;
 
-    /** The module stopped in order, so everything is synced. */
+    /** The module stopped cleanly, so everything is synced. */
     public static final Boot CLEAN = new Boot(CLEAN_ID, 0);
 
     /** The node was never paired, or its disk failed. */

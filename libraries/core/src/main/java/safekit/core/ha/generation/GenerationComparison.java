@@ -9,7 +9,7 @@ import java.util.List;
  * the other one.
  *
  * <p>Each node gives its data an id and remembers the id ({@code base}) that both had when they
- * parted. In these examples both had the data 100; the last column says what is copied.
+ * separated. In these examples both had the data 100; the last column says what is copied.
  *
  * <pre>
  * node1 (primary)        node2                relation for node1  copied
@@ -21,7 +21,7 @@ import java.util.List;
  * </pre>
  *
  * <p>In the last example the network was cut and both nodes served (split brain): the former
- * primary goes on, and the other one keeps what is overwritten in its quarantine.
+ * primary continues, and the other one keeps what is overwritten in its quarantine.
  * docs/generations.md, section 5, has all rows and the reasons.
  *
  * @param relation how the two ids are related
@@ -41,14 +41,14 @@ public record GenerationComparison(Relation relation, Source source, Copy copy) 
         UNRELATED("unrelated data"),
         /** Both nodes have the same data. */
         SAME("same data"),
-        /** The other node had this node's data and went on from it. */
+        /** The other node had this node's data and continued from it. */
         PEER_AHEAD("the peer is ahead"),
-        /** This node had the other node's data and went on from it. */
+        /** This node had the other node's data and continued from it. */
         PEER_BEHIND("the peer is behind"),
-        /** Both nodes went on from the same data, and both know what they have changed. */
+        /** Both nodes continued from the same data, and both know what they have changed. */
         DIVERGED("both nodes have changes"),
         /**
-         * One node went on from the data of the other one, but so long ago that nobody knows what
+         * One node continued from the data of the other one, but so long ago that nobody knows what
          * changed.
          */
         FAR("one node is far behind"),
@@ -57,14 +57,14 @@ public record GenerationComparison(Relation relation, Source source, Copy copy) 
          * reverted.
          */
         WENT_BACK("a disk was restored to an earlier state"),
-        /** Both nodes went on, and nobody knows from which data. */
+        /** Both nodes continued, and nobody knows from which data. */
         DIVERGED_FAR("both nodes have changes, from an unknown base"),
         /**
          * One node serves, and an administrator said what the other one holds: a restored backup,
          * or good data up to a date.
          */
         ADOPTED("an administrator has declared the state of the data"),
-        /** One node serves, and what administrators ordered on the two nodes does not fit. */
+        /** One node is primary, and the resync policies of the two nodes conflict. */
         POLICY_BROKEN("the resync settings of the two nodes conflict");
 
         private final String words;
@@ -92,11 +92,13 @@ public record GenerationComparison(Relation relation, Source source, Copy copy) 
     public enum Copy {
         /** All files are compared by hashes, and everything that differs is sent. */
         EVERYTHING,
-        /** The extents that each node was writing when the two parted. */
+        /** The extents that each node was writing when the two separated. */
         ACTIVITIES,
-        /** What the source changed since the two parted, and what the receiver was writing then. */
+        /**
+         * What the source changed since the two separated, and what the receiver was writing then.
+         */
         SENDER_CHANGES,
-        /** What either node changed since the two parted, and what each was writing then. */
+        /** What either node changed since the two separated, and what each was writing then. */
         ALL_CHANGES,
         /** What the source changed since the backup that the receiver holds. */
         SINCE_POINT,
@@ -177,10 +179,10 @@ public record GenerationComparison(Relation relation, Source source, Copy copy) 
     }
 
     /**
-     * Chooses the source after one disk went back: the node whose disk did not has what the other
-     * one lost, so its data wins. But if the node that went back serves, or has served alone since,
-     * and the other one does not serve, each may have data that the other one lacks, and an
-     * administrator decides.
+     * Chooses the source after one disk was reverted. The other node has what was lost, so its data
+     * wins. The exception is when the reverted node is primary, or has been alone since, and the
+     * other one is not primary: then each may have data that the other lacks, and an administrator
+     * decides.
      */
     private static Source soundSource(ReplicaFacts self, ReplicaFacts peer, boolean selfWentBack) {
         ReplicaFacts sound = selfWentBack ? peer : self;
@@ -193,9 +195,9 @@ public record GenerationComparison(Relation relation, Source source, Copy copy) 
     }
 
     /**
-     * Whether a node has data under an id that the other one never heard of, and never yielded. It
-     * may also be a snapshot of a node that was alone then: the generation record is the same if it
-     * serves again and if it does not.
+     * Whether a node has data under an id that its peer has never seen, and has not given up its
+     * role. This also matches a snapshot that was taken while the node was alone, because the
+     * generation record does not show whether it has been primary again since.
      */
     private static boolean wentOnAlone(GenerationRecord node, GenerationRecord other) {
         boolean sole = node.consistent() && node.standing() == Standing.SOLE;
@@ -298,7 +300,7 @@ public record GenerationComparison(Relation relation, Source source, Copy copy) 
     }
 
     /**
-     * Whether a copy overwrites changes that the receiver has made by itself and the sender never
+     * Whether a resync overwrites changes that the receiver has made by itself and the sender never
      * got.
      */
     public static boolean discards(GenerationRecord sender, GenerationRecord receiver) {
@@ -313,8 +315,8 @@ public record GenerationComparison(Relation relation, Source source, Copy copy) 
 
     /**
      * Whether the other node has changes that this node lacks, whatever directories they replicate:
-     * it went on from this node's data, or both went on and only the other node can be sure that it
-     * lacks nothing.
+     * it continued from this node's data, or both continued and only the other node can be sure
+     * that it lacks nothing.
      */
     public static boolean lacks(GenerationRecord self, GenerationRecord peer) {
         if (self.id() == 0 || peer.id() == 0 || self.id() == peer.id() || !peer.consistent()) {

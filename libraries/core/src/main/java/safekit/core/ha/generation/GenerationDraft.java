@@ -5,8 +5,8 @@ import java.util.List;
 import safekit.core.base.Check;
 
 /**
- * A changeable copy of a {@link GenerationRecord}. Only this class knows the order of the
- * generation record's components.
+ * A builder for a modified copy of a {@link GenerationRecord}. Only this class knows the order of
+ * the record's components.
  */
 final class GenerationDraft {
     private final GenerationRecord from;

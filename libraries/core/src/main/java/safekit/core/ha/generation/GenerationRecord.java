@@ -14,30 +14,30 @@ import safekit.core.base.Check;
  *
  * @param id the random name of the data that this node has; 0 = no data yet, which is equal to
  *     nothing
- * @param base the id that both nodes had when they parted; 0 = they have not parted. The logs of
- *     changes say what changed since
+ * @param base the id that both nodes had when they separated; 0 = they have not separated. The logs
+ *     of changes say what changed since
  * @param offered ids that this node has offered to the other one since; at most {@link
  *     #OFFERED_MAX}
  * @param history the last {@link #HISTORY_MAX} bases, the oldest first
  * @param standing what this node knows about writes that it may lack
- * @param consistent false from the first byte that is copied to this node until the copy is
+ * @param consistent false from the first byte that is copied to this node until the resync is
  *     complete
  * @param logValid whether the logs of changes are complete since {@code base}
  * @param logs the numbers of the extent logs
  * @param lastRole the node's role when it was last paired
- * @param roleAtLastStop the node's role when its module last stopped, or would stop now without an
- *     order; only {@code defaultprim="lastprim"} needs it
+ * @param roleAtLastStop the node's role when its module last stopped, or would stop now without a
+ *     command; only {@code defaultprim="lastprim"} needs it
  * @param peer the name that the other node had at the latest pairing; empty before the first
  *     pairing
- * @param directories a hash of what is replicated: directories, exclusions, access lists
+ * @param directories a hash of what is replicated: directories, exclusions, ACLs
  * @param anchor a number that each replicated directory carries too, in an extended attribute;
  *     another number there means that other data is mounted
  * @param boot the boot during which the data was last paired
- * @param policy what an administrator has ordered for the next copy
+ * @param policy what an administrator has requested for the next resync
  * @param steps how many generation records this node has written while it was connected with the
  *     other one; it only grows
- * @param peerSteps the most steps that the other node has told; if it tells fewer later, its disk
- *     went back in time
+ * @param peerSteps the most steps that the other node has reported; if it reports fewer later, its
+ *     disk was reverted
  * @param protection what this node knows about its arbiter or fencing
  */
 public record GenerationRecord(
@@ -61,7 +61,7 @@ public record GenerationRecord(
         StoredProtection protection) {
 
     /**
-     * How many ids are remembered that were offered and not confirmed. When more copies than that
+     * How many ids are remembered that were offered and not confirmed. When more resyncs than that
      * break off just before their end, the oldest id is forgotten.
      */
     public static final int OFFERED_MAX = 4;
@@ -73,8 +73,8 @@ public record GenerationRecord(
     public static final int HISTORY_MAX = 8;
 
     /**
-     * How many log files a generation record may name. When there are more, the next copy compares
-     * everything.
+     * How many log files a generation record may name. When there are more, the next resync
+     * compares everything.
      */
     public static final int LOGS_MAX = 24;
 
@@ -112,8 +112,8 @@ public record GenerationRecord(
     }
 
     /**
-     * Notes that this node has no data any more. Its protection stays, and its steps go on, because
-     * they must never repeat.
+     * Records that this node has no data any more. Its protection stays, and its steps continue,
+     * because they must never repeat.
      */
     public GenerationRecord forgotten() {
         return empty(directories).beginningAt(steps).with(protection);
@@ -152,8 +152,8 @@ public record GenerationRecord(
     }
 
     /**
-     * Drafts the generation record of a node that serves: it waits for no backup and no command,
-     * and its data is its own. If it loses its power, its last role was PRIM.
+     * Starts the generation record of a primary, which waits for no backup or command and owns its
+     * data. After a power failure, its last role counts as PRIM.
      */
     private GenerationDraft withoutWaiting() {
         boolean waits = policy.adopts() || policy.kind() == SyncPolicy.Kind.HELD;
@@ -185,23 +185,22 @@ public record GenerationRecord(
     }
 
     /**
-     * Gives the data a new id when the secondary takes over. The secondary names no log of what it
-     * received: the old primary has named each extent in its own logs before it sent anything, and
-     * those logs count whenever the two meet. Its last role stays SECOND: if the old primary is
-     * still alive and both serve, the old primary goes on.
+     * Gives the data a new id at a failover. The secondary needs no log of what it has received:
+     * the old primary logged each extent before sending it, and those logs are used when the nodes
+     * reconnect. The last role stays SECOND, so that the old primary wins a split brain.
      */
     public GenerationRecord takenOver(long newId) {
         return change().logs(logs.withActivity(List.of())).done().withNewId(newId);
     }
 
-    /** Notes that the application was on this node last. */
+    /** Records that the application was on this node last. */
     public GenerationRecord asLastPrimary() {
         return change().lastRole(PairRole.PRIM).done();
     }
 
     /**
-     * Gives the data a new id for the command {@code prim}, although the other node may have gone
-     * on. If both nodes turn out to serve, this one does not count as the former primary.
+     * Gives the data a new id for the command {@code prim}, although the other node may have
+     * continued. If both nodes turn out to serve, this one does not count as the former primary.
      */
     public GenerationRecord withNewIdByPrim(long newId) {
         var draft = withNewId(newId).change();
@@ -233,7 +232,9 @@ public record GenerationRecord(
                 .sincePoint(log);
     }
 
-    /** A copy to the other node begins: this log names the extents that change during the copy. */
+    /**
+     * A resync to the other node begins: this log lists the extents that change during the resync.
+     */
     public GenerationRecord sending(int newLog) {
         GenerationRecord t = withRoomForLogs();
         return t.change()
@@ -245,7 +246,7 @@ public record GenerationRecord(
     }
 
     /**
-     * When there are too many logs, the generation record names none, and the next copy compares
+     * When there are too many logs, the generation record names none, and the next resync compares
      * everything.
      */
     private GenerationRecord withRoomForLogs() {
@@ -268,9 +269,9 @@ public record GenerationRecord(
     }
 
     /**
-     * A copy to this node begins: from now on its data is a mixture of old and new. An interrupted
-     * copy may leave files that are older than any date and incomplete, so no date is trusted after
-     * it.
+     * A resync to this node begins: from now on its data is a mixture of old and new. An
+     * interrupted resync may leave files that are older than any date and incomplete, so no date is
+     * trusted after it.
      */
     public GenerationRecord receiving() {
         boolean dated = policy.kind() == SyncPolicy.Kind.DATE;
@@ -279,7 +280,7 @@ public record GenerationRecord(
     }
 
     /**
-     * Step (0) of a copy, on the sender, after its disk is synced: it offers a new id that both
+     * Step (0) of a resync, on the sender, after its disk is synced: it offers a new id that both
      * nodes will have. Its logs say what a node with that id lacks, if they were complete before or
      * the node had no base.
      */
@@ -298,7 +299,7 @@ public record GenerationRecord(
     }
 
     /**
-     * Step (1) of a copy, on the receiver, when everything is on its disk: it has the data under
+     * Step (1) of a resync, on the receiver, when everything is on its disk: it has the data under
      * the new id, but must not take over yet.
      */
     public GenerationRecord receivedAll(GenerationRecord sender, String peerName, Boot now) {
@@ -319,7 +320,7 @@ public record GenerationRecord(
                 .done();
     }
 
-    /** Step (2) of a copy, on the sender: both nodes have the same data. */
+    /** Step (2) of a resync, on the sender: both nodes have the same data. */
     public GenerationRecord pairedAsPrimary(String peerName, Boot now) {
         var draft = change().base(0).offered(List.of(id)).standing(Standing.SHARED);
         draft.remember(base);
@@ -334,30 +335,30 @@ public record GenerationRecord(
                 .done();
     }
 
-    /** Step (3) of a copy, on the receiver, after the sender's confirmation: it may take over. */
+    /** Step (3) of a resync, on the receiver, after the sender's confirmation: it may take over. */
     public GenerationRecord pairedAsSecondary() {
         return change().standing(Standing.SHARED).done();
     }
 
-    /** Notes that the other node may have newer data from now on. */
+    /** Records that the other node may have newer data from now on. */
     public GenerationRecord stale() {
         return standing == Standing.STALE ? this : change().standing(Standing.STALE).done();
     }
 
     /**
-     * Notes that this node may lack writes that it has confirmed: its disk failed, or it could not
-     * apply a change.
+     * Records that this node may lack writes that it has confirmed: its disk failed, or it could
+     * not apply a change.
      */
     public GenerationRecord doubtful() {
         return change().boot(Boot.VOID).done();
     }
 
-    /** Notes the node's new role after a swap. */
+    /** Notes the node's new role after a switchover. */
     public GenerationRecord swapped(PairRole role, Boot now) {
         return change().lastRole(role).roleAtLastStop(role).logs(Logs.NONE).boot(now).done();
     }
 
-    /** Both disks are about to be synced: new changes are named in this log too. */
+    /** Both disks are about to be synced: new changes are recorded in this log too. */
     public GenerationRecord checkpointing(int newLog) {
         GenerationRecord t = withRoomForLogs();
         return t.change()
@@ -374,7 +375,7 @@ public record GenerationRecord(
     }
 
     /**
-     * Notes that the module stops in order, and in which role. Without a role now, the role of the
+     * Records that the module stops cleanly, and in which role. Without a role now, the role of the
      * last stop stays.
      */
     public GenerationRecord stopped(PairRole role, boolean synced) {
@@ -382,7 +383,7 @@ public record GenerationRecord(
         return (synced ? draft.boot(Boot.CLEAN) : draft).done();
     }
 
-    /** Somebody may have changed the files unnoticed: the next copy compares everything. */
+    /** Somebody may have changed the files unnoticed: the next resync compares everything. */
     public GenerationRecord logInvalid() {
         return change().logs(logs.withPoint(List.of()))
                 .logValid(false)
@@ -401,17 +402,17 @@ public record GenerationRecord(
     }
 
     /**
-     * Counts one more step of this node, which the other node remembers. After this disk went back,
-     * the count goes on above all that the other one has heard: else a step that was made twice
-     * would hide that the other disk goes back next.
+     * Increments the step counter, which the peer stores. After this disk was reverted, the counter
+     * continues above the highest value that the peer has seen; a repeated value would hide a later
+     * revert of the peer's disk.
      *
-     * @param heard the most steps of this node that the other one has heard
+     * @param heard the highest step counter of this node that the peer has seen
      */
     public GenerationRecord stepped(long heard) {
         return change().steps(Math.max(steps, heard) + 1).done();
     }
 
-    /** Remembers how many steps the other node has made. */
+    /** Stores the peer's step counter. */
     public GenerationRecord heard(long peers) {
         return peers > peerSteps ? change().peerSteps(peers).done() : this;
     }

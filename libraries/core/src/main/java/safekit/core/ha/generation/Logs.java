@@ -7,9 +7,9 @@ import java.util.List;
  * The numbers of the extent log files that a {@link GenerationRecord} names. The files contain the
  * extents.
  *
- * @param changes together these logs name each extent that changed since {@code base}
- * @param activity together these logs name each extent that may be on one disk only
- * @param point together these logs name each extent that changed since a backup was begun
+ * @param changes together these logs list each extent that changed since {@code base}
+ * @param activity together these logs list each extent that may be on one disk only
+ * @param point together these logs list each extent that changed since a backup was begun
  */
 public record Logs(List<Integer> changes, List<Integer> activity, List<Integer> point) {
     public static final Logs NONE = new Logs(List.of(), List.of(), List.of());
@@ -40,9 +40,8 @@ public record Logs(List<Integer> changes, List<Integer> activity, List<Integer> 
     }
 
     /**
-     * The log for the extents that change from the begin of a copy on. If the last copy was
-     * interrupted, its log goes on, so that a receiver which fails again and again does not cost a
-     * new log each time.
+     * The log for the extents that change once a resync has begun. The log of an interrupted resync
+     * is reused, so that a receiver that fails repeatedly does not cost a new log each time.
      */
     public int ofSending() {
         int newest = next() - 1;

@@ -3,8 +3,8 @@ package safekit.core.ha.generation;
 import safekit.core.ha.generation.GenerationComparison.Copy;
 
 /**
- * What a copy does to the data of the node that receives it, and what that node must save first in
- * its quarantine: changes that the sender never had.
+ * What a resync does to the data of the node that receives it, and what that node must save first
+ * in its quarantine: changes that the sender never had.
  *
  * @param plan what is copied
  * @param keep what the node saves before it is overwritten
@@ -24,10 +24,7 @@ public record Overwriting(Copy plan, Keep keep, long own, long other, boolean gi
         EVERYTHING
     }
 
-    /**
-     * Compares the generation record that the sender gives at the beginning of a copy with the own
-     * one.
-     */
+    /** Compares the generation records of both nodes at the beginning of a resync. */
     public static Overwriting of(GenerationRecord sender, GenerationRecord receiver) {
         Copy plan = GenerationComparison.copy(sender, receiver);
         Keep keep = plan == Copy.EVERYTHING ? Keep.EVERYTHING : Keep.CHANGES;
@@ -48,13 +45,13 @@ public record Overwriting(Copy plan, Keep keep, long own, long other, boolean gi
         return receiver.held() == 0 && receiver.consistent() && !receiver.policy().adopts();
     }
 
-    /** The same copy, but the receiver saves nothing. Only the simulator uses it. */
+    /** The same resync, but the receiver saves nothing. Only the simulator uses it. */
     public Overwriting withoutSaving() {
         return new Overwriting(plan, Keep.NOTHING, own, other, givenUp);
     }
 
     /**
-     * The same copy, but the receiver saves all that is overwritten: a directory was added since
+     * The same resync, but the receiver saves all that is overwritten: a directory was added since
      * the nodes were a pair, and no generation record knows what is in it.
      */
     public Overwriting withAddedDirectory() {

@@ -5,7 +5,7 @@ import safekit.core.ha.generation.SyncPolicy.Kind;
 import safekit.core.ha.generation.SyncPolicy.Stage;
 
 /**
- * The changes of a {@link GenerationRecord} when an administrator says how the next copy shall be
+ * The changes of a {@link GenerationRecord} when an administrator says how the next resync shall be
  * made: everything, or less because of a backup or a date (docs/generations.md, section 11). Each
  * method returns the new generation record; the caller writes it to the disk before it answers the
  * administrator.
@@ -14,15 +14,15 @@ public final class PolicyMoments {
     private PolicyMoments() {}
 
     /**
-     * {@code rfssync full}, {@code prim fullsync}, {@code second fullsync}: the next copy compares
-     * everything.
+     * {@code rfssync full}, {@code prim fullsync}, {@code second fullsync}: the next resync
+     * compares everything.
      */
     public static GenerationRecord full(GenerationRecord t) {
         return without(t).change().policy(of(Kind.FULL)).logValid(false).done();
     }
 
     /**
-     * Removes the order for the next copy: the administrator took it back, or it was carried out.
+     * Restores the default policy, after the administrator's request was withdrawn or carried out.
      */
     public static GenerationRecord normal(GenerationRecord t) {
         return without(t).change().policy(SyncPolicy.DEFAULT).done();
@@ -37,9 +37,9 @@ public final class PolicyMoments {
     }
 
     /**
-     * {@code rfssync external prim} on a node that serves alone: all changes from now on are named
-     * in this log. The backup may begin once the generation record of {@link #backupMayBegin} is on
-     * the disk.
+     * {@code rfssync external prim} on a node that serves alone: all changes from now on are
+     * recorded in this log. The backup may begin once the generation record of {@link
+     * #backupMayBegin} is on the disk.
      */
     public static GenerationRecord backsUp(
             GenerationRecord t, String uid, boolean checked, int log) {
@@ -47,7 +47,7 @@ public final class PolicyMoments {
     }
 
     /**
-     * Notes that the backup may begin, because everything that changed before its log began is on
+     * Records that the backup may begin, because everything that changed before its log began is on
      * the disk now.
      */
     public static GenerationRecord backupMayBegin(GenerationRecord t) {
@@ -64,7 +64,7 @@ public final class PolicyMoments {
     }
 
     /**
-     * {@code secondforce -d}: this node's data is trusted up to a date. If an earlier copy was
+     * {@code secondforce -d}: this node's data is trusted up to a date. If an earlier resync was
      * interrupted, the data is still a mixture; see {@link GenerationRecord#receiving}.
      */
     public static GenerationRecord trustedUntil(GenerationRecord t, long since) {

@@ -6,13 +6,13 @@ package safekit.core.ha.generation;
  * one at a time to prove that it notices the loss.
  */
 public enum SafetyRule {
-    /** At the end of a copy the sender offers a new id before the receiver takes it. */
+    /** At the end of a resync the sender offers a new id before the receiver takes it. */
     FRESH_SHARED_ID,
     /** The data gets a new id before a node acknowledges writes that the other one does not get. */
     NEW_ID_BEFORE_ALONE,
-    /** The secondary gives up its right to take over before the primary goes on alone. */
+    /** The secondary gives up its right to take over before the primary continues alone. */
     DROP_BEFORE_NEW_ID,
-    /** A primary that was paused asks its peer before it goes on. */
+    /** A primary that was paused asks its peer before it continues. */
     PAUSED_PRIMARY_ASKS,
     /** A secondary that was paused loses its right to take over. */
     PAUSED_SECONDARY_VOID,
@@ -26,33 +26,33 @@ public enum SafetyRule {
     /** The sender's disk is synced before it offers a new id. */
     SYNC_BEFORE_OFFER,
     /**
-     * A node syncs its disk before it notes there that it has the newest data, or stops in order.
+     * A node syncs its disk before it notes there that it has the newest data, or stops cleanly.
      */
     SYNC_BEFORE_STANDING,
     /** When the secondary refuses the role, the primary's data gets a new id. */
     REFUSED_OFFER_RENEWS_ID,
-    /** When both nodes went on, and only one can be sure that it lacks nothing, that one wins. */
+    /** When both nodes continued, and only one can be sure that it lacks nothing, that one wins. */
     DIVERGED_SOLE_WINS,
     /** A node waits for obstacles that can pass; they do not stop its module. */
     OBSTACLES_PASS,
-    /** A peer whose messages are refused does not count as silent. */
+    /** A peer whose messages are rejected does not count as unreachable. */
     REFUSED_IS_NO_SILENCE,
-    /** A secondary that no longer understands a living primary loses its right to take over. */
+    /** A secondary that no longer understands a live primary loses its right to take over. */
     REFUSED_SECONDARY_VOID,
     /** A split brain ends although the two nodes have different keys or clusters. */
     RIVALS_TELL_EACH_OTHER,
     /**
-     * Each node remembers how many steps its peer has made, so that it notices a disk that went
-     * back.
+     * Each node remembers how many steps its peer has made, so that it notices a disk that was
+     * reverted.
      */
     STEPS_ARE_REMEMBERED,
-    /** A receiver saves what it alone has acknowledged before a copy overwrites it. */
+    /** A receiver saves what it alone has acknowledged before a resync overwrites it. */
     OWN_CHANGES_ARE_SAVED,
     /** {@code prim} is refused on a node whose peer has newer data. */
     PRIM_NEEDS_NEWEST_DATA,
     /** A secondary that takes over does not count as the former primary after a split brain. */
     FORMER_PRIMARY_STAYS,
-    /** With an arbiter or fencing, silence alone lets no node go on. */
+    /** With an arbiter or fencing, missing heartbeats are not enough to continue alone. */
     PERMIT_BEFORE_ALONE,
     /** The arbiter syncs its lock before it answers. */
     GRANT_IS_DURABLE,
@@ -66,9 +66,9 @@ public enum SafetyRule {
     NEW_LOCK_IS_HELD,
     /** A release counts only if it names the arbiter's epoch. */
     RELEASE_NAMES_EPOCH,
-    /** A primary that may not go on alone stops its application. */
+    /** A primary that may not continue alone stops its application. */
     LOSER_STOPS,
-    /** A node does not go on alone under a protection that its peer has not confirmed. */
+    /** A node does not continue alone under a protection that its peer has not confirmed. */
     PROTECTION_IS_CONFIRMED,
     /** A node whose disk is older than the arbiter knows it to be does not serve. */
     ARBITER_COUNTS_STEPS,
@@ -84,11 +84,17 @@ public enum SafetyRule {
     SECONDARY_FENCES_LAST,
     /** A node that serves announces its addresses again when its peer may have had them. */
     ADDRESSES_ANNOUNCED_AGAIN,
-    /** A primary that hears nothing on the replication network alone drops its secondary. */
+    /**
+     * A primary that loses the heartbeats of the replication network, but no others, drops its
+     * secondary.
+     */
     CUT_OFF_PRIMARY_DROPS,
-    /** A secondary that hears nothing on the replication network alone leaves its role. */
+    /**
+     * A secondary that loses the heartbeats of the replication network, but no others, leaves its
+     * role.
+     */
     CUT_OFF_SECONDARY_LEAVES,
-    /** A secondary takes over when the primary says that it has stopped in order. */
+    /** A secondary takes over when the primary says that it has stopped cleanly. */
     STOPPED_PRIMARY_IS_REPLACED,
     /**
      * When the secondary says that it stops, one more checkpoint comes first: what was written

@@ -9,7 +9,7 @@ public enum Standing {
      * The other node has acknowledged writes that this node lacks, or this node gave its role away.
      */
     STALE,
-    /** The other node has the same data and may have gone on without this node. */
+    /** The other node has the same data and may have continued without this node. */
     SHARED,
     /** No other node can have acknowledged writes that this node lacks. */
     SOLE

@@ -3,8 +3,8 @@ package safekit.core.ha.generation;
 import java.util.regex.Pattern;
 
 /**
- * What an administrator has ordered for the next copy between the nodes. The order is kept on disk.
- * After a successful copy the default counts again.
+ * What an administrator has requested for the next resync between the nodes. The policy is kept on
+ * disk. After a successful resync the default counts again.
  *
  * @param kind the order, and this node's part in it
  * @param uid the name of the backup for PRIM and SECOND, else empty
@@ -18,12 +18,12 @@ public record SyncPolicy(Kind kind, String uid, Stage stage, boolean checked, lo
     /** The length of the longest name of a backup. */
     public static final int UID_MAX = 24;
 
-    /** No special order: the nodes decide what is copied. */
+    /** The nodes decide by themselves what is copied. */
     public static final SyncPolicy DEFAULT = new SyncPolicy(Kind.DEFAULT, "", Stage.READY, true, 0);
 
     private static final Pattern UID = Pattern.compile("[!-~]{1," + UID_MAX + "}");
 
-    /** The kinds of order. Their positions are written to disk: add new ones at the end. */
+    /** The kinds of policy. Their positions are written to disk: add new ones at the end. */
     public enum Kind {
         DEFAULT,
         /** Everything is compared. */
@@ -54,7 +54,7 @@ public record SyncPolicy(Kind kind, String uid, Stage stage, boolean checked, lo
         /** The node does not know any more what has changed since the backup or the restore. */
         LOST;
 
-        /** Whether a copy can rely on the backup in this stage. */
+        /** Whether a resync can rely on the backup in this stage. */
         public boolean usable() {
             return this == READY || this == OFFERED;
         }
@@ -68,7 +68,7 @@ public record SyncPolicy(Kind kind, String uid, Stage stage, boolean checked, lo
         return UID.matcher(text).matches();
     }
 
-    /** Whether a backup replaces the first copy. */
+    /** Whether a backup replaces the first resync. */
     public boolean external() {
         return kind == Kind.PRIM || kind == Kind.SECOND;
     }
@@ -87,7 +87,7 @@ public record SyncPolicy(Kind kind, String uid, Stage stage, boolean checked, lo
         return new SyncPolicy(kind, uid, next, checked, since);
     }
 
-    /** The same order after the files may have been changed unnoticed. */
+    /** The same policy after the files may have been changed unnoticed. */
     SyncPolicy lost() {
         return external() ? at(Stage.LOST) : this;
     }

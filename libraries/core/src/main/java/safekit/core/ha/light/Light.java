@@ -23,9 +23,9 @@ import safekit.core.ha.script.ScriptWatch;
  */
 public final class Light implements Cloneable {
     /**
-     * What the configuration says.
+     * The configured settings.
      *
-     * @param addresses whether the module has virtual addresses
+     * @param addresses whether the module has virtual IP addresses
      * @param opens whether the module opens and closes the traffic itself; otherwise its scripts do
      */
     public record Settings(boolean addresses, boolean opens) {}
@@ -55,7 +55,7 @@ public final class Light implements Cloneable {
         /** Whether the start still waits in WAIT Transient for the first value of a resource. */
         record ResourcesAwaited(boolean awaited) implements Event {}
 
-        /** Time has passed. {@code now} is in nanoseconds of a clock that only goes forward. */
+        /** Time has passed. {@code now} is in nanoseconds of a monotonic clock. */
         record Tick(long now) implements Event {}
     }
 
@@ -174,7 +174,7 @@ public final class Light implements Cloneable {
         return ending != null && !ending.restart();
     }
 
-    /** Whether the module's virtual addresses should be set now. */
+    /** Whether the module's virtual IP addresses should be set now. */
     public boolean addressed() {
         return addressed;
     }
@@ -215,7 +215,7 @@ public final class Light implements Cloneable {
         show(effects);
     }
 
-    /** Goes on after the last work of a phase. Returns false when nothing is left to do now. */
+    /** Continues after the last work of a phase. Returns false when nothing is left to do now. */
     private boolean phaseDone(List<Effect> effects) {
         return switch (phase) {
             case STARTING -> {
@@ -303,7 +303,7 @@ public final class Light implements Cloneable {
 
     // ---- events
 
-    /** Names a script that hangs in the log, and ends it when the module stops. */
+    /** Logs a hanging script, and kills it if the module is stopping. */
     private void turn(long time, List<Effect> effects) {
         now = time;
         if (!(current instanceof Work.Script(var call))) {
@@ -335,8 +335,8 @@ public final class Light implements Cloneable {
     }
 
     /**
-     * Notes whether work without which the module cannot serve has failed, or succeeded at last.
-     * The obstacle can pass, so the log names it once and the module tries again.
+     * Records the result of a step that the module needs in order to run. A failure may be
+     * temporary, so it is logged once and the step is retried.
      */
     private void attempted(Work work, Event.Ended ended, List<Effect> effects) {
         if (ended.success()) {
@@ -400,7 +400,7 @@ public final class Light implements Cloneable {
         effects.add(new Effect.Exit(true));
     }
 
-    // ---- work and words
+    // ---- steps and status
 
     private void queue(Work work) {
         var all = new ArrayList<>(queue);

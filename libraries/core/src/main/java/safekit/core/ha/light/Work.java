@@ -7,10 +7,10 @@ public sealed interface Work {
     /** Runs a script of the module. */
     record Script(ScriptCall call) implements Work {}
 
-    /** Sets the virtual addresses. The kernel does not let any client in yet. */
+    /** Sets the virtual IP addresses. The kernel does not let any client in yet. */
     record TakeAddresses() implements Work {}
 
-    /** Removes the virtual addresses and the rules that share out their traffic. */
+    /** Removes the virtual IP addresses and the rules that share out their traffic. */
     record DropAddresses() implements Work {}
 
     /** Takes this node's share of the traffic. Ends when the node has it, or after a while. */

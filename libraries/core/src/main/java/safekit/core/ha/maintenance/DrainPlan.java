@@ -14,7 +14,7 @@ import safekit.core.diagnostics.status.Condition;
  * nothing.
  *
  * @param swap the mirrors whose secondary takes over
- * @param stop the farms that the other nodes go on serving
+ * @param stop the farms that the other nodes continue serving
  * @param stay the light modules, which run on each node for itself
  * @param refusals why the node cannot be drained now
  */

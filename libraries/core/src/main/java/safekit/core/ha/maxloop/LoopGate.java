@@ -7,25 +7,25 @@ import safekit.core.ha.mirror.Command;
 import safekit.core.ha.mirror.ModuleCommand;
 
 /**
- * Applies maxloop to orders: automatic orders are counted, and past the limit the module stops
+ * Applies maxloop to commands: automatic commands are counted, and past the limit the module stops
  * instead of restarting once more. Pure; the caller keeps the counter.
  */
 public final class LoopGate {
-    /** The order that replaces a counted order past the limit. */
+    /** The command that replaces a counted command past the limit. */
     static final ModuleCommand STOP =
             new ModuleCommand(Command.stop, false, "called by maxloop", true, "");
 
-    /** The order that replaces a counted stopstart when the server reboots instead. */
+    /** The command that replaces a counted stopstart when the server reboots instead. */
     static final ModuleCommand REBOOT =
             new ModuleCommand(Command.shutdown, false, "called by automatic_reboot", true, "");
 
     private LoopGate() {}
 
-    /** The counter after an order, and the order to execute. */
+    /** The counter after a command, and the command to execute. */
     public record Passed(LoopCounter counter, LoopCounter.Outcome outcome, ModuleCommand order) {}
 
     /**
-     * Counts an order and says what to execute. An administrator's own order begins a new count.
+     * Counts a command and says what to execute. An administrator's own command begins a new count.
      * The shutdown of the machine and the start at boot do not, because they may belong to an
      * automatic reboot.
      */

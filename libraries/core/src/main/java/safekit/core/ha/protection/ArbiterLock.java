@@ -4,8 +4,8 @@ import java.util.List;
 import safekit.core.ha.generation.SafetyRule;
 
 /**
- * What an arbiter stores about one module: which of its two nodes has the right to go on alone. The
- * lock has no lease; only its holder can release it.
+ * What an arbiter stores about one module: which of its two nodes has the right to continue alone.
+ * The lock has no lease; only its holder can release it.
  *
  * @param epoch a random number, never 0, that tells this record from earlier ones that were lost
  */

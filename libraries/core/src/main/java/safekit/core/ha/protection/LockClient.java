@@ -36,7 +36,7 @@ public record LockClient(
 
     /**
      * Notes an answer. The arbiter knows higher numbers than this node if the node has replaced
-     * another one; then the node goes on above them.
+     * another one; then the node continues above them.
      */
     public LockClient heard(LockAnswer news, long now) {
         long next = news.highest() > number ? news.highest() + 1 : number;

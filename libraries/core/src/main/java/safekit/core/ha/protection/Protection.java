@@ -1,10 +1,11 @@
 package safekit.core.ha.protection;
 
 /**
- * What a node of a mirror needs before it goes on alone without its peer's consent.
+ * What a node of a mirror needs before it continues alone without its peer's consent.
  *
  * @param arbiter the name of the arbiter; empty without one
- * @param timeoutNanos after how much silence a primary asks; 0 means the heartbeat timeout
+ * @param timeoutNanos how long a primary waits without heartbeats before it asks; 0 means the
+ *     heartbeat timeout
  * @param delayNanos how much longer a secondary waits
  */
 public record Protection(Kind kind, String arbiter, long timeoutNanos, long delayNanos) {
@@ -16,7 +17,7 @@ public record Protection(Kind kind, String arbiter, long timeoutNanos, long dela
 
     /**
      * The rule that holds a protected module without replicated directories, which has started and
-     * does not hear its peer.
+     * cannot reach its peer.
      */
     public static final String PEER_SILENT_RULE = "peer_silent";
 
@@ -32,10 +33,10 @@ public record Protection(Kind kind, String arbiter, long timeoutNanos, long dela
     /** The resource that says who holds the lock. */
     public static final String ARBITER_LOCK = "arbiter.lock";
 
-    /** The peer's silence is enough, together with a witness if there is one. */
+    /** Missing heartbeats are enough, together with a witness if there is one. */
     public static final Protection NONE = new Protection(Kind.NONE, "", 0, 0);
 
-    /** The ways to be sure that the peer does not go on too. */
+    /** The ways to be sure that the peer does not continue too. */
     public enum Kind {
         NONE,
         ARBITER,
@@ -77,14 +78,14 @@ public record Protection(Kind kind, String arbiter, long timeoutNanos, long dela
         return isArbiter() ? ARBITER_RULE : FENCING_RULE;
     }
 
-    /** After how much silence a primary tries to go on alone. */
+    /** How long a primary waits without heartbeats before it tries to continue alone. */
     public long primaryNanos(long heartTimeoutNanos) {
         return timeoutNanos == 0 ? heartTimeoutNanos : timeoutNanos;
     }
 
     /**
-     * After how much silence a secondary tries to take over. That is later, so that the primary
-     * wins if only the link between the nodes has failed.
+     * How long a secondary waits without heartbeats before it tries to take over. That is longer,
+     * so that the primary wins if only the link between the nodes has failed.
      */
     public long secondaryNanos(long heartTimeoutNanos) {
         return primaryNanos(heartTimeoutNanos) + delayNanos;

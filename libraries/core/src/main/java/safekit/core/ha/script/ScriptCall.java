@@ -10,11 +10,11 @@ import java.util.List;
  * @param name the name of the script without extension
  * @param position the current state, the next state and the action; empty for prestart
  * @param extra further arguments, such as the services to restart
- * @param timeout the limit of time, which also tells a graceful stop from a forced one
+ * @param timeout the timeout, which also tells a graceful stop from a forced one
  */
 public record ScriptCall(String name, List<String> position, List<String> extra, Timeout timeout) {
 
-    /** The limits of time for a script. */
+    /** The timeouts for a script. */
     public enum Timeout {
         /** No limit: everything but stop scripts. */
         NONE,

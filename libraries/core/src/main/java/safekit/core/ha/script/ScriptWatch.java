@@ -1,20 +1,19 @@
 package safekit.core.ha.script;
 
 /**
- * Watches a script that has no limit of time and may hang. The log names the script after 30
- * seconds. When the module stops, a start script that has run so long is ended, because the stop
- * scripts undo its work anyway. Times are nanoseconds.
+ * Watches a script that has no timeout and may hang. It is logged after 30 seconds. When the module
+ * stops, a start script that has run that long is killed, because the stop scripts undo its work
+ * anyway. Times are nanoseconds.
  *
  * @param since when the script began
- * @param ofStop whether the script belongs to the stop of the module and must therefore come to its
- *     end
- * @param told whether the log has named the script
- * @param ended whether the script was told to end
+ * @param ofStop whether the script is part of the module's stop, and must therefore finish
+ * @param told whether the script was logged
+ * @param ended whether the script was killed
  */
 public record ScriptWatch(long since, boolean ofStop, boolean told, boolean ended) {
     private static final long LONG = 30_000_000_000L;
 
-    /** What the module must do about the script now: nothing, name it in the log, or end it. */
+    /** What to do about the script now: nothing, log it, or kill it. */
     public enum Need {
         NOTHING,
         TELL,
@@ -35,7 +34,7 @@ public record ScriptWatch(long since, boolean ofStop, boolean told, boolean ende
             return Need.NOTHING;
         }
         boolean takesLong = now - since >= LONG;
-        // Nothing was started before prestart is over: no stop has to wait for it.
+        // Nothing runs before prestart has ended, so a stop need not wait for it.
         boolean inTheWay = stops && !ofStop && (takesLong || call.name().equals("prestart"));
         if (inTheWay) {
             return Need.END;

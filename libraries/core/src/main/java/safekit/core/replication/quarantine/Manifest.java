@@ -45,7 +45,7 @@ public final class Manifest {
         return all;
     }
 
-    /** Adds a fact. There can be only one heading. */
+    /** Adds a record. There can be only one heading. */
     public void add(ManifestLine fact) {
         switch (fact) {
             case ManifestLine.Heading _ -> {}

@@ -12,7 +12,7 @@ import safekit.core.replication.FileId;
 import safekit.core.replication.Moment;
 
 /**
- * One fact about a quarantine. In the file it is one line of words; numbers are decimal, ids
+ * One record about a quarantine. In the file it is one line of words; numbers are decimal, ids
  * hexadecimal (docs/protocol/files.md).
  */
 public sealed interface ManifestLine {
@@ -71,7 +71,7 @@ public sealed interface ManifestLine {
     /** A part of a file that was overwritten and not kept. */
     record Lost(int number, long offset, long length) implements ManifestLine {}
 
-    /** An extended attribute of a file or directory. Access lists are such attributes. */
+    /** An extended attribute of a file or directory. ACLs are such attributes. */
     record Extended(int number, Bytes name, Bytes value) implements ManifestLine {}
 
     /** A name that this node had removed or moved away, and that came back. */
@@ -80,7 +80,7 @@ public sealed interface ManifestLine {
     /** Everything that had to be overwritten is overwritten: nothing more will be added. */
     record Complete() implements ManifestLine {}
 
-    /** The fact as a line, without its end. */
+    /** The record as a line, without its end. */
     default String text() {
         return switch (this) {
             case Heading h ->

@@ -3,8 +3,8 @@
  * docs/decisions/017-quarantine.md).
  *
  * <ul>
- *   <li>{@link safekit.core.replication.quarantine.ManifestLine}: one fact in one line
- *   <li>{@link safekit.core.replication.quarantine.Manifest}: all facts about one quarantine
+ *   <li>{@link safekit.core.replication.quarantine.ManifestLine}: one record in one line
+ *   <li>{@link safekit.core.replication.quarantine.Manifest}: all records about one quarantine
  * </ul>
  *
  * <p>{@code Overwriting} in {@code safekit.core.ha.generation} decides whether data is saved.

@@ -81,8 +81,8 @@ public record WrongVolume(String directory, Mark mark, List<String> toMount) {
     }
 
     /**
-     * Whether this order declares that the directory was replaced on purpose. No order does while
-     * /etc/fstab says that another volume belongs there.
+     * Whether this command declares that the directory was replaced on purpose. No command does
+     * while /etc/fstab says that another volume belongs there.
      */
     public boolean isAcceptedBy(ModuleCommand order) {
         boolean discards =
